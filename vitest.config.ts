@@ -30,7 +30,11 @@ function withServers(name: string, include: string[], exclude: string[], env = {
       alias: { './worker-entry.ts': join(import.meta.dirname, 'test/tools/support/built-worker-entry.ts') },
       globalSetup: ['test/tools/suite/build-first.ts'],
       // Their hooks run in reverse order after a file, so the timers are real again for the first.
-      setupFiles: ['test/tools/suite/between-files.ts', 'test/tools/suite/restore-globals.ts'],
+      setupFiles: [
+        'test/tools/suite/between-files.ts',
+        'test/tools/suite/restore-globals.ts',
+        'test/tools/suite/message-matchers.ts',
+      ],
     },
   }
 }
@@ -80,7 +84,7 @@ export default defineConfig({
           hookTimeout: 60_000,
           fsModuleCache: true,
           isolate: false,
-          setupFiles: ['test/tools/suite/restore-globals.ts'],
+          setupFiles: ['test/tools/suite/restore-globals.ts', 'test/tools/suite/message-matchers.ts'],
         },
       },
       withServers('servers', ['test/{integration,e2e}/**/*.test.ts'], IS_FULL ? Object.keys(SPLIT_BY_KIND) : []),

@@ -3,6 +3,7 @@ import { ownTheatre } from '../drills/own-theatre.ts'
 import { hasPassed, playOf } from '../drills/plays.ts'
 import { Rehearsal } from '../drills/rehearsal.ts'
 import { rowsOf, sideBySide } from '../drills/report-rows.ts'
+import { english } from '../shared/message.ts'
 import { safeLine } from '../shared/quoting/screen-safety.ts'
 import { tableLines } from '../terminal/tables/text-table.ts'
 import type { CliIo } from './io.ts'
@@ -66,7 +67,7 @@ function newsOf({ status, reason, report }: Run): string[] {
     running: report?.kind === 'drill' ? [] : ['measuring'],
     done: [],
     cancelled: ['cancelled'],
-    failed: [`failed: ${reason}`],
+    failed: [`failed: ${english(reason ?? '')}`],
   }[status]
   return [...steps, ...state]
 }

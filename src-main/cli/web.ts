@@ -1,11 +1,10 @@
 import { Option } from 'commander'
 import { join } from 'node:path'
-import { createServices } from '../services/index.ts'
-import type { Services } from '../services/index.ts'
+import { createServices, type Services } from '../services/index.ts'
+import { english } from '../shared/message.ts'
 import { historyPath } from '../terminal/history-file.ts'
 import { openInBrowser } from '../web/browser.ts'
-import { LOOPBACK_HOSTS, startWebShell } from '../web/web-shell.ts'
-import type { WebShell } from '../web/web-shell.ts'
+import { LOOPBACK_HOSTS, startWebShell, type WebShell } from '../web/web-shell.ts'
 import { quietProgram, runProgram } from './arguments.ts'
 import type { CliIo } from './io.ts'
 import { promptTrib } from './trib-prompt.ts'
@@ -109,6 +108,6 @@ async function listen(
 async function startSandbox(services: Services, log: (line: string) => void): Promise<void> {
   const session = services.openSession({ emit: () => undefined, isCongested: () => false })
   const result = await session.handle('sandbox.up', {})
-  if (!result.ok) log(`the sandbox did not start: ${result.message}`)
+  if (!result.ok) log(`the sandbox did not start: ${english(result.message)}`)
   session.close()
 }

@@ -7,6 +7,8 @@ import { isSentinelInfo, infoFields } from './replies/info.ts'
 import { authCommand } from './credentials.ts'
 import { ConnectFailure, failureOfError, refusalFailure, unlessLost } from './connect-failure.ts'
 import type { NodeAddress } from '../shared/address.ts'
+import { localError } from './local-error.ts'
+import { clientMessages } from './messages.ts'
 import { noteOwnSocket } from './own-sockets.ts'
 import type { NodeAccess } from './target.ts'
 import { NetworkPath } from './transport/network-path.ts'
@@ -43,8 +45,6 @@ interface Waiting {
 const DEFAULT_CONNECT_TIMEOUT_MS = 5000
 /** Small commands are joined up to this size. A write for each costs more than the server's work, and one string has a limit. */
 const PIECE_BYTES = 65_536
-/** Why connections close when the user makes a cluster read-only. The caller may open a new one at once. */
-export const READ_ONLY_NOW = 'the connection is read-only from now on'
 
 /**
  * A connection to one node. Sends commands as given and returns the replies in order, with their RESP types. ioredis would not do: it
@@ -74,10 +74,10 @@ export class NodeConnection {
     if (socket instanceof Socket) noteOwnSocket(socket, this.address)
     socket.on('data', this.onData)
     socket.on('error', (error) => this.fail(failureOfError(error, this.address)))
-    socket.on('close', () => this.fail(new ConnectFailure('lost', this.address, 'Server closed the connection')))
+    socket.on('close', () => this.fail(new ConnectFailure('lost', this.address, clientMessages.closedByServer)))
     // The stream may have failed before these listeners were added: a TLS server can reject a client right after the handshake.
     if (socket.errored) this.fail(failureOfError(socket.errored, this.address))
-    else if (socket.destroyed) this.fail(new ConnectFailure('lost', this.address, 'Server closed the connection'))
+    else if (socket.destroyed) this.fail(new ConnectFailure('lost', this.address, clientMessages.closedByServer))
   }
 
   /**
@@ -113,7 +113,7 @@ export class NodeConnection {
   send(args: readonly Bytes[], timeoutMs: number | undefined = this.commandTimeoutMs): Promise<RespValue> {
     if (this.failure) return Promise.reject(this.failure)
     const refusal = this.guard?.refusal(this.address, args)
-    if (refusal !== undefined) return Promise.resolve({ type: 'error', message: refusal })
+    if (refusal !== undefined) return Promise.resolve(localError(refusal))
     return new Promise((resolve, reject) => {
       this.expect(1, ([reply]) => resolve(reply!), reject, timeoutMs)
       this.write(args)
@@ -133,7 +133,7 @@ export class NodeConnection {
     if (replyCount === 0) return Promise.resolve([])
     // The guard cannot check encoded commands, so it allows none.
     if (this.guard?.isOn === true)
-      return Promise.reject(new ConnectFailure('refused', this.address, 'this connection is read-only'))
+      return Promise.reject(new ConnectFailure('refused', this.address, clientMessages.readOnly))
     return new Promise((resolve, reject) => {
       this.expect(replyCount, resolve, reject, timeoutMs)
       this.writeEncoded(encoded)
@@ -147,7 +147,7 @@ export class NodeConnection {
   exchangeRaw(encoded: Bytes | Buffer, timeoutMs: number | undefined = this.commandTimeoutMs): Promise<Buffer> {
     if (this.failure) return Promise.reject(this.failure)
     if (this.guard?.isOn === true)
-      return Promise.reject(new ConnectFailure('refused', this.address, 'this connection is read-only'))
+      return Promise.reject(new ConnectFailure('refused', this.address, clientMessages.readOnly))
     return new Promise((resolve, reject) => {
       this.expect(1, () => undefined, reject, timeoutMs, resolve)
       this.writeEncoded(encoded)
@@ -165,7 +165,7 @@ export class NodeConnection {
       timeoutMs,
     )
     let next = 0
-    return refusals.map((refusal) => (refusal === undefined ? replies[next++]! : { type: 'error', message: refusal }))
+    return refusals.map((refusal) => (refusal === undefined ? replies[next++]! : localError(refusal)))
   }
 
   /** They are waited for as one: an array of thousands that wait takes long to move up with each reply. */
@@ -191,7 +191,7 @@ export class NodeConnection {
   startStream(args: readonly Bytes[], onReply: (value: RespValue) => void): void {
     if (this.failure) throw this.failure
     const refusal = this.guard?.refusal(this.address, args)
-    if (refusal !== undefined) return onReply({ type: 'error', message: refusal })
+    if (refusal !== undefined) return onReply(localError(refusal))
     this.listen(onReply)
     this.write(args)
   }
@@ -212,7 +212,7 @@ export class NodeConnection {
     if (this.failure) return
     const refusal = this.guard?.refusal(this.address, args)
     if (refusal === undefined) this.write(args)
-    else this.stream?.({ type: 'error', message: refusal })
+    else this.stream?.(localError(refusal))
   }
 
   /**
@@ -221,7 +221,7 @@ export class NodeConnection {
    */
   takeSocket(): NodeStream {
     if (this.failure) throw this.failure
-    if (this.guard?.isOn === true) throw new ConnectFailure('refused', this.address, 'this connection is read-only')
+    if (this.guard?.isOn === true) throw new ConnectFailure('refused', this.address, clientMessages.readOnly)
     return this.socket.pause().off('data', this.onData)
   }
 
@@ -237,7 +237,7 @@ export class NodeConnection {
   }
 
   close(): void {
-    this.fail(new ConnectFailure('lost', this.address, 'Connection closed'))
+    this.fail(new ConnectFailure('lost', this.address, clientMessages.closed))
   }
 
   private expect(
@@ -250,7 +250,7 @@ export class NodeConnection {
     const waiting: Waiting = { missing, replies: [], resolve, reject, timer: undefined, resolveRaw }
     if (timeoutMs !== undefined)
       waiting.timer = setTimeout(
-        () => this.fail(new ConnectFailure('timeout', this.address, `no reply within ${timeoutMs} ms`)),
+        () => this.fail(new ConnectFailure('timeout', this.address, clientMessages.noReply(timeoutMs))),
         timeoutMs,
       )
     this.waiting.push(waiting)
@@ -262,7 +262,9 @@ export class NodeConnection {
     if (guard === undefined) return
     if (guard.isOn) await guard.learnAnew(this.address, (args) => this.send(args, timeoutMs))
     // A running command or an open transaction might still write.
-    this.onClosed(guard.onTurnedOn(() => this.fail(new ConnectFailure('lost', this.address, READ_ONLY_NOW))))
+    this.onClosed(
+      guard.onTurnedOn(() => this.fail(new ConnectFailure('lost', this.address, clientMessages.readOnlyNow))),
+    )
   }
 
   private async greet(options: NodeConnectionOptions, timeoutMs: number): Promise<void> {
@@ -339,7 +341,7 @@ export class NodeConnection {
     this.fail(
       value.type === 'error'
         ? refusalFailure(value.message, this.address)
-        : new ConnectFailure('not-redis', this.address, 'it sent a reply without a command'),
+        : new ConnectFailure('not-redis', this.address, clientMessages.unaskedReply),
     )
   }
 
@@ -357,6 +359,6 @@ export class NodeConnection {
 
 /** A server that closes the connection at the first command usually wants TLS or a client certificate. */
 function closedAtLogin(address: NodeAddress, { speaksTls }: NetworkPath): ConnectFailure {
-  const question = speaksTls ? 'does it ask for a client certificate?' : 'is this a TLS port?'
-  return new ConnectFailure('lost', address, `it closed the connection without a reply; ${question}`)
+  const question = speaksTls ? clientMessages.askClientCertificate : clientMessages.askTlsPort
+  return new ConnectFailure('lost', address, clientMessages.closedWithoutReply(question))
 }

@@ -1,6 +1,7 @@
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import { ConnectFailure, foreignFailure } from './connect-failure.ts'
 import { ConnectionPool } from './connection-pool.ts'
+import { clientMessages } from './messages.ts'
 import { NodeConnection, type NodeConnectionOptions } from './node-connection.ts'
 
 /** What a connection keeps for all its life. */
@@ -37,7 +38,7 @@ export class NodePool {
     const connection = this.#isClosed ? undefined : await NodeConnection.open({ ...this.#options, address, db })
     if (connection === undefined || this.#isClosed) {
       connection?.close()
-      throw new ConnectFailure('lost', address, 'Connection closed')
+      throw new ConnectFailure('lost', address, clientMessages.closed)
     }
     this.#opened.add(connection)
     connection.onClosed(() => this.#opened.delete(connection))

@@ -1,3 +1,6 @@
+import type { Message } from '../shared/message.ts'
+import { clientMessages } from './messages.ts'
+
 /** All reasons why a node could not be used. */
 export type ConnectFailureReason =
   | 'unreachable'
@@ -33,19 +36,18 @@ export interface NodeTrouble {
   /** The address we tried, `host:port`; empty for a `ToldTrouble`. */
   readonly at: string
   /** The original error text of the system or the server ("Connection refused"). */
-  readonly detail: string
+  readonly detail: Message
 }
 
-/** The English texts for `ToldTrouble`. */
-export const TOLD: Readonly<Record<ToldTrouble, string>> = {
-  failed: 'a majority of primaries considers it failed (FAIL)',
-  doubted: 'a node cannot reach it (PFAIL)',
-  down: 'enough sentinels agree that it is down (ODOWN)',
-  suspected: 'a sentinel gets no answer from it (SDOWN)',
-  'no-address': 'its address is unknown',
-  joining: 'it is joining (handshake)',
-  'link-down': 'its link to the primary is down',
-  copying: 'it is copying all data from its primary (full resync)',
+export const TOLD: Readonly<Record<ToldTrouble, Message>> = {
+  failed: clientMessages.nodeFailed,
+  doubted: clientMessages.nodeDoubted,
+  down: clientMessages.nodeDown,
+  suspected: clientMessages.nodeSuspected,
+  'no-address': clientMessages.addressUnknown,
+  joining: clientMessages.nodeJoining,
+  'link-down': clientMessages.linkDown,
+  copying: clientMessages.fullSync,
 }
 
 /** Of a server that a replica or a sentinel names. other: another one answers at its address. unproven: that may be so. */

@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import type { ConnectionReport, NatProposal, SecretKeeping } from '../profiles/connection-data.ts'
 import type { ConnectionProfile, Environment, TlsProfile } from '../profiles/profile.ts'
+import type { Message } from '../shared/message.ts'
 import type { ServerKind } from '../topology/topology.ts'
 import { address, db, host, id, port } from './fields.ts'
 
@@ -118,7 +119,7 @@ export interface ConnectionInfo {
   readonly status: 'connecting' | 'open' | 'broken' | 'closed'
   /** When it got this status, in Unix milliseconds. */
   readonly statusSinceMs: number
-  readonly reason: string | undefined
+  readonly reason: Message | undefined
   readonly sandboxId: string | undefined
   /** The saved connection it was opened from, if any. */
   readonly profileId: string | undefined

@@ -1,3 +1,6 @@
+import { AppError } from '../shared/error.ts'
+import type { Message } from '../shared/message.ts'
+
 /** All codes with which a call can be refused. The renderer has a message for each code in the user's language. */
 export const ERROR_CODES = [
   'BAD_REQUEST', // arguments do not match the schema
@@ -27,7 +30,7 @@ export type Result<T> =
   | {
       readonly ok: false
       readonly code: ErrorCode
-      readonly message: string
+      readonly message: Message
       readonly about?: RefusedField | undefined
     }
 
@@ -51,12 +54,12 @@ export type RefusedField =
   | 'folder'
 
 /** Thrown by services to refuse a call. The bridge turns it into a {@link Result}. */
-export class Refusal extends Error {
+export class Refusal extends AppError {
   override readonly name = 'Refusal'
   readonly code: ErrorCode
   readonly about: RefusedField | undefined
 
-  constructor(code: ErrorCode, message: string, about?: RefusedField) {
+  constructor(code: ErrorCode, message: Message, about?: RefusedField) {
     super(message)
     this.code = code
     this.about = about

@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import type { NodeAddress } from '../shared/address.ts'
 import type { BarredFaults, StandingFaults } from '../sandbox/faults/fault-data.ts'
+import type { CodedMessage } from '../shared/message.ts'
 import { id, port } from './fields.ts'
 import type { ConnectionInfo } from './connections.ts'
 
@@ -93,6 +94,8 @@ export interface SandboxInfo {
   readonly mode: 'cluster' | 'replication' | 'sentinel' | 'empty'
   readonly status: 'starting' | 'ready' | 'stopping' | 'stopped' | 'failed'
   readonly reason: string | undefined
+  /** The reason with its code, for other languages. */
+  readonly reasonText?: CodedMessage
   readonly nodes: readonly SandboxNodeInfo[]
   readonly faults: StandingFaults
   /** The faults that it can't have, each with the reason. */

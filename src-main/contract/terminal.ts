@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import type { Message } from '../shared/message.ts'
 import type { Answers } from '../terminal/broadcast/answers.ts'
 import type { TerminalState } from '../terminal/terminal-state.ts'
 import { address, db, id } from './fields.ts'
@@ -44,7 +45,7 @@ export interface TerminalAnswers {
 
 export interface TerminalEvents {
   'terminal.output': { readonly terminalId: string; readonly data: string }
-  'terminal.closed': { readonly terminalId: string; readonly reason: string }
+  'terminal.closed': { readonly terminalId: string; readonly reason: Message }
   'terminal.state': { readonly terminalId: string; readonly state: TerminalState }
   /** The answers of several nodes to one command. The screen shows them too. */
   'terminal.answers': { readonly terminalId: string; readonly answers: Answers }

@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 import type { NodeAddress } from '../shared/address.ts'
+import type { Message } from '../shared/message.ts'
 import type { MovedNode } from '../topology/moved-node-data.ts'
 import type {
   ChangeOrigin,
@@ -148,8 +149,8 @@ export interface TribReport {
   readonly lines: readonly string[]
   readonly findings: readonly {
     readonly code: FindingCode
-    readonly sentence: string
-    readonly details: readonly string[]
+    readonly sentence: Message
+    readonly details: readonly Message[]
   }[]
   /** Nodes that the cluster looks for at the wrong address, but that answer at an address the user has named in this app. */
   readonly moved: readonly MovedNode[]

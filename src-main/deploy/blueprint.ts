@@ -1,3 +1,4 @@
+import { AppError } from '../shared/error.ts'
 import { greatest } from '../shared/extremes.ts'
 import { SLOT_COUNT } from '../shared/key-slot.ts'
 import type { SlotRange } from '../shared/slots.ts'
@@ -48,7 +49,7 @@ export interface Layout {
 }
 
 /** An export can't be made, or files can't be read. The message says why. */
-export class DeployRefusal extends Error {
+export class DeployRefusal extends AppError {
   override readonly name = 'DeployRefusal'
 }
 

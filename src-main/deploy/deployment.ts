@@ -2,6 +2,7 @@ import { least } from '../shared/extremes.ts'
 import { type Blueprint, DeployRefusal, type Layout, numberSetting } from './blueprint.ts'
 import type { DeployFormat } from './deploy-data.ts'
 import type { ExportWarning } from './export-data.ts'
+import { deployMessages } from './messages.ts'
 import { hostsOf, isLoopbackIp, placementWarnings, placeNodes, type PlannedNode } from './placement.ts'
 import { warnIf } from './warnings.ts'
 
@@ -21,18 +22,12 @@ export const DOCKER_GATEWAY = '172.30.0.1'
 
 /** @throws DeployRefusal */
 export function deploymentOf(format: DeployFormat, blueprint: Blueprint, layout: Layout): Deployment {
-  if (!/^[a-z]([a-z0-9-]{0,38}[a-z0-9])?$/.test(layout.name))
-    throw new DeployRefusal(
-      'The name may have up to 40 lower-case letters, digits and hyphens, and must begin with a letter.',
-    )
+  if (!/^[a-z]([a-z0-9-]{0,38}[a-z0-9])?$/.test(layout.name)) throw new DeployRefusal(deployMessages.badName)
   const isScheduled = format === 'kubernetes'
   const hosts = hostsOf(
     (isScheduled ? undefined : layout.host) ?? (format === 'compose' ? DOCKER_GATEWAY : '127.0.0.1'),
   )
-  if (format === 'compose' && hosts.some(isLoopbackIp))
-    throw new DeployRefusal(
-      'Inside a container, a loopback address is the container itself. Give an address of the machine, or none.',
-    )
+  if (format === 'compose' && hosts.some(isLoopbackIp)) throw new DeployRefusal(deployMessages.loopbackInContainer)
   const nodes = placeNodes(blueprint.shards, hosts, layout.firstPort)
   const isLocalTrial = format === 'redis-conf' && hosts.every(isLoopbackIp) && !blueprint.needsPassword
   const isPersistent = layout.withoutPersistence !== true
@@ -73,8 +68,7 @@ function shapeWarnings({ shards, settings }: Blueprint): ExportWarning[] {
 function programOf({ server, version }: Blueprint, image: string | undefined): Pick<Deployment, 'server' | 'image'> {
   if (image === undefined)
     return { server, image: server === 'valkey' ? `valkey/valkey:${version}` : `redis:${version}` }
-  if (!/^[a-z0-9][\w./:@-]{0,254}$/i.test(image))
-    throw new DeployRefusal('The image must be a name such as redis:7.4.7 or registry.example.com/valkey:9.0.3.')
+  if (!/^[a-z0-9][\w./:@-]{0,254}$/i.test(image)) throw new DeployRefusal(deployMessages.badImage)
   const named = /redis|valkey/.exec(image.split('/').at(-1)!)?.[0]
   return { server: named === 'redis' || named === 'valkey' ? named : server, image }
 }

@@ -3,6 +3,7 @@ import { asciiTrim } from '../shared/ascii.ts'
 import { greatest } from '../shared/extremes.ts'
 import { type Blueprint, BUS_OFFSET, DeployRefusal, type SlotRanges } from './blueprint.ts'
 import type { ExportWarning } from './export-data.ts'
+import { deployMessages } from './messages.ts'
 import { warnIf } from './warnings.ts'
 
 export interface PlannedNode {
@@ -22,13 +23,9 @@ export function isLoopbackIp(host: string): boolean {
 /** The addresses in a list that the user typed. @throws DeployRefusal */
 export function hostsOf(typed: string): string[] {
   const hosts = asciiTrim(typed).split(/[ \t,，]+/)
-  if (hosts.some((host) => !isIPv4(host) || host === '0.0.0.0'))
-    throw new DeployRefusal(
-      'The address must be one IPv4 address for each machine, such as 192.168.1.20 or 10.0.0.1,10.0.0.2,10.0.0.3.',
-    )
-  if (new Set(hosts).size < hosts.length) throw new DeployRefusal('An address is given twice.')
-  if (new Set(hosts.map(isLoopbackIp)).size > 1)
-    throw new DeployRefusal('Other machines cannot reach a loopback address. Give an address of each machine.')
+  if (hosts.some((host) => !isIPv4(host) || host === '0.0.0.0')) throw new DeployRefusal(deployMessages.badAddresses)
+  if (new Set(hosts).size < hosts.length) throw new DeployRefusal(deployMessages.addressTwice)
+  if (new Set(hosts.map(isLoopbackIp)).size > 1) throw new DeployRefusal(deployMessages.loopbackForMachines)
   return hosts
 }
 
@@ -36,7 +33,7 @@ export function hostsOf(typed: string): string[] {
 export function placeNodes(shards: Blueprint['shards'], hosts: readonly string[], firstPort: number): PlannedNode[] {
   const largestShard = 1 + greatest(shards.map(({ replicaCount }) => replicaCount))
   if (hosts.length > 1 && hosts.length < largestShard)
-    throw new DeployRefusal(`A shard has ${largestShard} nodes, so keeping them apart takes ${largestShard} machines.`)
+    throw new DeployRefusal(deployMessages.tooFewMachines(largestShard))
   const nodes: PlannedNode[] = []
   const loads = new Map(hosts.map((host) => [host, 0]))
   const add = (candidates: readonly string[], slotRanges: SlotRanges, primaryIndex: number | undefined): string => {
@@ -52,12 +49,9 @@ export function placeNodes(shards: Blueprint['shards'], hosts: readonly string[]
     const others = new Set([...hosts.slice(at + 1), ...hosts.slice(0, at)])
     for (let count = 0; count < replicaCount; count++) others.delete(add([...others], [], primaryIndex))
   })
-  if (nodes.length < hosts.length) throw new DeployRefusal(`There are more machines than the ${nodes.length} nodes.`)
+  if (nodes.length < hosts.length) throw new DeployRefusal(deployMessages.tooManyMachines(nodes.length))
   const lastPort = 65535 - BUS_OFFSET
-  if (nodes.at(-1)!.port > lastPort)
-    throw new DeployRefusal(
-      `Ports must stay at or below ${lastPort}, because each node's bus takes the port ${BUS_OFFSET} above.`,
-    )
+  if (nodes.at(-1)!.port > lastPort) throw new DeployRefusal(deployMessages.portTooHigh(lastPort, BUS_OFFSET))
   return nodes
 }
 

@@ -10,6 +10,7 @@ import { NodeConnection, type NodeConnectionOptions } from '../client/node-conne
 import type { OperationPlan } from '../trib/plan/operation-plan.ts'
 import { type Blueprint, DEFAULT_SETTINGS, DEFAULT_VERSION, DeployRefusal, plannedBlueprint } from './blueprint.ts'
 import { carrySettings, SETTING_NAMES } from './carried-settings.ts'
+import { deployMessages } from './messages.ts'
 import { warnIf } from './warnings.ts'
 
 const ASK_TIMEOUT_MS = 10_000
@@ -138,10 +139,7 @@ function addressText({ address }: ClusterNodeLine): string {
 
 /** The cluster that a saved plan of `trib create` would make. @throws DeployRefusal */
 export function blueprintOfPlan({ kind, nodes, steps }: OperationPlan): Blueprint {
-  if (kind !== 'create')
-    throw new DeployRefusal(
-      'Only a plan of `trib create` describes a whole cluster. Carry this one out, and export the cluster then.',
-    )
+  if (kind !== 'create') throw new DeployRefusal(deployMessages.notACreatePlan)
   const shards = steps
     .flatMap((step) => (step.do === 'add-slots' ? [step] : []))
     .map(({ nodeId, ranges }) => ({
@@ -169,10 +167,7 @@ function checkedShards(shards: Blueprint['shards']): Blueprint['shards'] {
   const isSound =
     ranges.every((range) => Array.isArray(range) && range.every(Number.isInteger)) &&
     ranges.toSorted((a, b) => a[0] - b[0]).every(([first], at, sorted) => first === (sorted[at - 1]?.[1] ?? -1) + 1)
-  if (!isSound || countSlots(ranges) !== SLOT_COUNT)
-    throw new DeployRefusal(
-      `Not each of the ${SLOT_COUNT} slots has exactly one owner, so a copy would not work either. Run \`trib check\`.`,
-    )
+  if (!isSound || countSlots(ranges) !== SLOT_COUNT) throw new DeployRefusal(deployMessages.slotsNotCovered(SLOT_COUNT))
   return shards
 }
 

@@ -1,4 +1,5 @@
 import type { Fault } from '../sandbox/faults/fault-data.ts'
+import type { Message } from '../shared/message.ts'
 
 /* Drills and experiments, as plain data. Each runs on a sandbox of its own. Nodes are named by their client ports. */
 
@@ -228,7 +229,7 @@ export interface Run {
   /** starting: the sandbox is being started and filled. */
   readonly status: 'starting' | 'running' | 'done' | 'cancelled' | 'failed'
   /** Why it failed. */
-  readonly reason: string | undefined
+  readonly reason: Message | undefined
   /** Its sandbox, for as long as that runs. */
   readonly sandboxId: string | undefined
   /** What has been seen so far. */

@@ -3,6 +3,7 @@ import type { FaultKind } from '../sandbox/faults/fault-data.ts'
 import type { RunReport, RunSettings } from './drill-data.ts'
 import { BadDrill, readDrill } from './drill/drill-file.ts'
 import { DrillPlay } from './drill/drill-play.ts'
+import { drillMessages } from './messages.ts'
 import { ReshardingPlay } from './resharding/resharding-play.ts'
 import type { Play } from './stage/play.ts'
 import { StopwatchPlay } from './stopwatch/stopwatch-play.ts'
@@ -22,7 +23,7 @@ export function playOf(settings: RunSettings): Play {
       const barred = barredFaultsOf({ engine: settings.engine, relay: true })
       for (const [index, step] of drill.steps.entries()) {
         const bar = barred[step.do as FaultKind]
-        if (bar !== undefined) throw new BadDrill(`Step ${index + 1}: ${BAR_WORDS[bar]}.`)
+        if (bar !== undefined) throw new BadDrill(drillMessages.inStep(index + 1, BAR_WORDS[bar]))
       }
       return new DrillPlay(drill, settings.isGuided)
     }

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { SandboxOptions } from '../sandbox/options.ts'
 import type { Sandbox } from '../sandbox/sandbox.ts'
+import { errorText } from '../shared/error.ts'
 import type { Run, RunReport, RunSettings } from './drill-data.ts'
 import { playOf } from './plays.ts'
 import type { Play } from './stage/play.ts'
@@ -104,7 +105,7 @@ export class Rehearsal {
       const isCancelled = this.#cancel.signal.aborted || (this.#sandbox !== undefined && !this.#hasSandbox)
       this.#ending = isCancelled
         ? { status: 'cancelled', reason: undefined }
-        : { status: 'failed', reason: failure instanceof Error ? failure.message : String(failure) }
+        : { status: 'failed', reason: errorText(failure) }
     }
     // Ends whatever the play has left running.
     this.#cancel.abort()

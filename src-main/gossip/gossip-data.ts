@@ -1,4 +1,5 @@
 import type { LearningWay, NewsKind, PacketType } from '../engine/bus/bus-report.ts'
+import type { Message } from '../shared/message.ts'
 import type { FaultKind } from '../simulator/faults/fault.ts'
 
 /* What the gossip inspector shows, as plain data. Times are milliseconds since the watching or the simulation began. Nodes go by their names. */
@@ -185,7 +186,7 @@ export interface PlaybackState {
   /** Faults of the plan that found nothing to disturb, by their place in it. */
   readonly idleFaults: readonly number[]
   /** Why it ended before its time. */
-  readonly problem: string | undefined
+  readonly problem: Message | undefined
 }
 
 export interface PlannedFault {

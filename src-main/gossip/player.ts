@@ -1,11 +1,14 @@
 import { totalmem } from 'node:os'
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
+import { AppError } from '../shared/error.ts'
+import type { Message } from '../shared/message.ts'
+import { gossipMessages } from './messages.ts'
 import type { PlaybackThreadData } from './playback-thread.ts'
 import type { PlaybackAnswers, PlaybackOrder, PlaybackRequest } from './playback.ts'
 
 /** The playback's thread is gone. The message says why. */
-export class PlaybackEnded extends Error {
+export class PlaybackEnded extends AppError {
   override readonly name = 'PlaybackEnded'
 }
 
@@ -29,8 +32,8 @@ export class Player {
     this.#worker.on('error', (error: NodeJS.ErrnoException) => {
       this.#end(
         error.code === 'ERR_WORKER_OUT_OF_MEMORY'
-          ? `The simulation needs more than ${mostHeapMb} MB. Try fewer nodes or a longer node timeout.`
-          : `The simulation broke: ${error.message}`,
+          ? gossipMessages.outOfMemory(mostHeapMb)
+          : gossipMessages.broke(error.message),
       )
     })
     // It must not keep the app from ending.
@@ -49,11 +52,11 @@ export class Player {
   }
 
   async stop(): Promise<void> {
-    this.#end('The simulation was stopped.')
+    this.#end(gossipMessages.stopped)
     await this.#worker.terminate()
   }
 
-  #end(reason: string): void {
+  #end(reason: Message): void {
     this.#ended ??= new PlaybackEnded(reason)
     for (const { reject } of this.#waiting.splice(0)) reject(this.#ended)
   }

@@ -1,7 +1,11 @@
 import * as v from 'valibot'
+import { AppError } from '../shared/error.ts'
+import { sharedMessages } from '../shared/messages.ts'
+import { fromIssueMessage, toIssueMessage } from '../shared/schema-message.ts'
 import { FAULT_KINDS } from '../simulator/faults/fault.ts'
 import type { LargeCluster } from '../simulator/large.ts'
 import { type Schedule, WEATHERS } from '../simulator/schedule.ts'
+import { gossipMessages } from './messages.ts'
 
 /** What the simulator can play: a schedule of faults as in test/tools/sim/scenarios, or a large cluster that loses primaries. */
 export type Scenario =
@@ -9,7 +13,7 @@ export type Scenario =
   | { readonly about: string; readonly large: LargeCluster }
 
 /** The message says what is wrong with the scenario. */
-export class ScenarioRefusal extends Error {
+export class ScenarioRefusal extends AppError {
   override readonly name = 'ScenarioRefusal'
 }
 
@@ -19,31 +23,33 @@ const MAX_FAULTS = 1000
 const MAX_DRIFT_PERCENT = 50
 
 function number(least: number, most: number) {
-  const message = `must be a number from ${least} to ${most}`
+  const message = toIssueMessage(gossipMessages.needsNumber(least, most))
   return v.pipe(v.number(message), v.minValue(least, message), v.maxValue(most, message))
 }
 
 function whole(least: number, most: number) {
-  const message = `must be a whole number from ${least} to ${most}`
+  const message = toIssueMessage(sharedMessages.needsWholeNumber(least, most))
   return v.pipe(v.number(message), v.integer(message), v.minValue(least, message), v.maxValue(most, message))
 }
 
 function oneOf<const Names extends readonly string[]>(names: Names) {
-  return v.picklist(names, `must be one of ${names.join(', ')}`)
+  return v.picklist(names, toIssueMessage(sharedMessages.needsOneOf(names.join(', '))))
 }
 
 function list<Item extends v.GenericSchema>(item: Item, most: number) {
-  const message = `must be a list of at most ${most}`
+  const message = toIssueMessage(gossipMessages.needsList(most))
   return v.pipe(v.array(item, message), v.maxLength(most, message))
 }
 
 function record<Entries extends v.ObjectEntries>(entries: Entries) {
-  return v.object(entries, ({ input }) => (input === undefined ? 'is missing' : 'must be an object'))
+  return v.object(entries, ({ input }) =>
+    toIssueMessage(input === undefined ? sharedMessages.missing : gossipMessages.needsObject),
+  )
 }
 
 const seed = whole(0, 2 ** 32 - 1)
 const nodeTimeoutMs = whole(100, 600_000)
-const text = v.optional(v.string('must be text'), '')
+const text = v.optional(v.string(toIssueMessage(gossipMessages.needsText)), '')
 
 const fault = v.pipe(
   record({
@@ -56,12 +62,12 @@ const fault = v.pipe(
   v.forward(
     v.check(
       ({ kind, amount }) => kind !== 'clock-drift' || Math.abs(amount) <= MAX_DRIFT_PERCENT,
-      `must be a number from -${MAX_DRIFT_PERCENT} to ${MAX_DRIFT_PERCENT}`,
+      toIssueMessage(gossipMessages.needsNumber(-MAX_DRIFT_PERCENT, MAX_DRIFT_PERCENT)),
     ),
     ['amount'],
   ),
   v.forward(
-    v.check(({ kind, amount }) => kind.startsWith('clock-') || amount >= 0, 'must not be negative'),
+    v.check(({ kind, amount }) => kind.startsWith('clock-') || amount >= 0, toIssueMessage(gossipMessages.negative)),
     ['amount'],
   ),
 )
@@ -83,7 +89,7 @@ const schedule = v.pipe(
     faults: list(fault, MAX_FAULTS),
   }),
   v.forward(
-    v.check(({ nodes, primaries }) => primaries <= nodes, 'must not be more than the nodes'),
+    v.check(({ nodes, primaries }) => primaries <= nodes, toIssueMessage(gossipMessages.moreThanNodes)),
     ['primaries'],
   ),
 )
@@ -98,10 +104,12 @@ const OF_LARGE = record({
 export function readScenario(json: string): Scenario {
   const data = parsed(json.replace(/^\ufeff/, ''))
   if (typeof data !== 'object' || data === null || !('schedule' in data || 'large' in data))
-    throw new ScenarioRefusal('This is no scenario: it has neither "schedule" nor "large".')
+    throw new ScenarioRefusal(gossipMessages.noScenario)
   const result = v.safeParse('large' in data ? OF_LARGE : OF_SCHEDULE, data, { abortEarly: true })
   if (!result.success)
-    throw new ScenarioRefusal(`In the scenario, ${v.getDotPath(result.issues[0])} ${result.issues[0].message}.`)
+    throw new ScenarioRefusal(
+      gossipMessages.inScenario(String(v.getDotPath(result.issues[0])), fromIssueMessage(result.issues[0].message)),
+    )
   if ('large' in result.output) checkLarge(result.output.large)
   return result.output
 }
@@ -114,14 +122,13 @@ export function scenarioText(scenario: Scenario): string {
 export function checkLarge({ nodes, kill }: LargeCluster): void {
   const primaries = Math.floor(nodes / 2)
   const most = Math.ceil(primaries / 2) - 1
-  if (kill > most)
-    throw new ScenarioRefusal(`Of ${primaries} primaries at most ${most} can be lost: a majority must be left to vote.`)
+  if (kill > most) throw new ScenarioRefusal(gossipMessages.noMajorityLeft(primaries, most))
 }
 
 function parsed(json: string): unknown {
   try {
     return JSON.parse(json)
   } catch (failure) {
-    throw new ScenarioRefusal(`This is no scenario: it is not JSON (${(failure as SyntaxError).message}).`)
+    throw new ScenarioRefusal(gossipMessages.notJson((failure as SyntaxError).message))
   }
 }

@@ -1,7 +1,9 @@
+import type { Message } from '../shared/message.ts'
 import { applyFault, disturb, endAllFaults } from '../simulator/faults/apply.ts'
 import { type LargeCluster, losePrimaries, REPLACED_WITHIN_TIMEOUTS } from '../simulator/large.ts'
 import { World } from '../simulator/world.ts'
 import type { PlaybackState } from './gossip-data.ts'
+import { gossipMessages } from './messages.ts'
 import { IDLE_MS, scheduleOf } from './plan.ts'
 import type { Scenario } from './scenario-file.ts'
 
@@ -23,7 +25,7 @@ export class ScenarioRun {
   #phase: Phase = 'forming'
   #progress: () => number
   #formedMs: number | undefined
-  #problem: string | undefined
+  #problem: Message | undefined
 
   constructor(scenario: Scenario) {
     this.#scenario = scenario
@@ -78,8 +80,7 @@ export class ScenarioRun {
     this.#enter('faults', () => heirs.filter((node) => node.isPrimary).length / Math.max(1, kill))
     world.run(IDLE_MS)
     if (losePrimaries(world, kill)) this.#recover(Math.max(MIN_RECOVERY_MS, nodeTimeoutMs + SPARE_MS))
-    else if (!world.failed)
-      this.#problem = `not all primaries were replaced within ${REPLACED_WITHIN_TIMEOUTS} node timeouts`
+    else if (!world.failed) this.#problem = gossipMessages.notReplaced(REPLACED_WITHIN_TIMEOUTS)
   }
 
   #recover(forMs: number): void {

@@ -2,6 +2,7 @@ import { asciiTrim } from '../shared/ascii.ts'
 import { textFromRawBytes } from '../shared/text.ts'
 import { keyFromTyped } from '../shared/quoting/typed-key.ts'
 import { UnreadableText } from '../shared/user-text.ts'
+import { labMessages } from './messages.ts'
 
 /* Reads lists of keys in the formats people have: one key per line, or a table saved by a spreadsheet. */
 
@@ -100,10 +101,7 @@ function hasTypes(rows: readonly Row[], column: number): boolean {
 /** Rejects a table with types, sizes or TTLs in it: it is unclear which cells are keys. */
 function keysOfCells(cells: Row): string[] {
   const keys = cells.filter((cell) => cell !== '')
-  if (keys.some((key) => TYPE.test(key) || NUMBER.test(key)))
-    throw new UnreadableText(
-      'This table has several columns, and none is called "key". Rename the column with the keys to "key", or remove the others.',
-    )
+  if (keys.some((key) => TYPE.test(key) || NUMBER.test(key))) throw new UnreadableText(labMessages.noKeyColumn)
   return keys
 }
 

@@ -4,11 +4,13 @@ import type { Bytes } from '../shared/bytes.ts'
 import { replyBytes, replyItems } from '../resp/reply-value.ts'
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import type { ClusterClient } from '../client/router/cluster-client.ts'
+import { AppError } from '../shared/error.ts'
 import type { MigrationCommand, MigrationSnapshot, MigrationStep } from './lab-data.ts'
 import type { Topology, TopologyNode } from '../topology/topology.ts'
+import { labMessages } from './messages.ts'
 
 /** Says why a step is not possible, in a message for the user. */
-export class MigrationRefusal extends Error {
+export class MigrationRefusal extends AppError {
   override readonly name = 'MigrationRefusal'
 }
 
@@ -42,12 +44,12 @@ export class SlotMigration {
     const owner = known?.shards.find(({ slotRanges }) =>
       slotRanges.some(([first, last]) => first <= slot && slot <= last),
     )
-    if (known === undefined || owner === undefined) throw new MigrationRefusal(`nobody serves slot ${slot}`)
+    if (known === undefined || owner === undefined) throw new MigrationRefusal(labMessages.slotNotServed(slot))
     this.#from = endOf(known, owner.primaryId)
     this.#to = endOf(known, toNodeId)
     if (this.#from.nodeId === this.#to.nodeId)
-      throw new MigrationRefusal(`${formatAddress(this.#to)} owns slot ${slot} already: choose another shard`)
-    if (isOpen(known, slot)) throw new MigrationRefusal(`slot ${slot} is open already; finish or fix that first`)
+      throw new MigrationRefusal(labMessages.ownsSlotAlready(formatAddress(this.#to), slot))
+    if (isOpen(known, slot)) throw new MigrationRefusal(labMessages.slotOpen(slot))
   }
 
   /** Whether the slot is open, and so still has to be finished or undone. */
@@ -73,7 +75,7 @@ export class SlotMigration {
   /** Takes one step. @throws MigrationRefusal when it is not possible now or a node refuses; ConnectFailure */
   async take(step: MigrationStep): Promise<MigrationSnapshot> {
     const isPossible = step === 'open' ? this.#phase === 'planned' : this.#phase === 'open'
-    if (!isPossible) throw new MigrationRefusal(`this step is not possible while the slot is ${this.#phase}`)
+    if (!isPossible) throw new MigrationRefusal(labMessages.wrongPhase(this.#phase))
     if (step === 'open') await this.#open()
     else if (step === 'move-one') await this.#moveSome(this.#from, this.#to, 1)
     else if (step === 'move-all') await this.#moveAll(this.#from, this.#to)
@@ -104,10 +106,7 @@ export class SlotMigration {
 
   async #open(): Promise<void> {
     const keys = await this.#countKeys(this.#from)
-    if (keys > MAX_KEYS)
-      throw new MigrationRefusal(
-        `slot ${this.#slot} holds ${keys} keys; this is for slots of up to ${MAX_KEYS}. \`slotscope trib reshard\` moves any`,
-      )
+    if (keys > MAX_KEYS) throw new MigrationRefusal(labMessages.tooManyKeys(this.#slot, keys, MAX_KEYS))
     const [importing, migrating] = this.#openCommands()
     await this.#send(importing!)
     // Set before the source is asked: if it refuses, the target's importing state still has to be undone.
@@ -134,9 +133,7 @@ export class SlotMigration {
       if (BigInt(target!.get('cluster_current_epoch') ?? 0) >= BigInt(source!.get('cluster_my_epoch') ?? 0)) return
       await delay(EPOCH_PAUSE_MS)
     }
-    throw new MigrationRefusal(
-      `${formatAddress(this.#to)} has not heard of the epoch of ${formatAddress(this.#from)} yet: try again in a moment`,
-    )
+    throw new MigrationRefusal(labMessages.epochUnknown(formatAddress(this.#to), formatAddress(this.#from)))
   }
 
   /**
@@ -240,7 +237,7 @@ function asShown({ node, args }: OutgoingCommand): MigrationCommand {
 function endOf(topology: Topology, nodeId: string): End {
   const node: TopologyNode | undefined = topology.nodes.find((candidate) => candidate.nodeId === nodeId)
   const shard = topology.shards.find(({ primaryId }) => primaryId === nodeId)
-  if (node === undefined || shard === undefined) throw new MigrationRefusal('that node is no primary of this cluster')
+  if (node === undefined || shard === undefined) throw new MigrationRefusal(labMessages.noPrimary)
   return { host: node.host, port: node.port, nodeId, shard: shard.letter, ip: node.ip }
 }
 

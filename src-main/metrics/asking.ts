@@ -1,6 +1,7 @@
 import type { Bytes } from '../shared/bytes.ts'
 import { formatAddress } from '../shared/address.ts'
 import { failureOfError } from '../client/connect-failure.ts'
+import { clientMessages } from '../client/messages.ts'
 import { exactText } from '../shared/quoting/exact-text.ts'
 import type { ClusterConnections } from '../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../topology/connections/connections-data.ts'
@@ -33,7 +34,7 @@ export function late(node: NodeLabel): Silence {
   return {
     kind: 'unanswered',
     node,
-    trouble: { kind: 'timeout', at: formatAddress(node), detail: 'Command timed out' },
+    trouble: { kind: 'timeout', at: formatAddress(node), detail: clientMessages.commandTimedOut },
   }
 }
 

@@ -1,5 +1,6 @@
 import type { NodeAddress } from '../shared/address.ts'
 import type { ConnectFailureReason } from '../client/node-trouble.ts'
+import type { Message } from '../shared/message.ts'
 import type { ServerKind, Topology, TopologyNode } from '../topology/topology.ts'
 
 /* What the renderer learns about connections. Plain data: it goes there as it is. */
@@ -9,7 +10,7 @@ export interface SeedReport {
   readonly address: NodeAddress
   readonly durationMs: number
   /** Undefined if it answers. */
-  readonly failure: { readonly reason: ConnectFailureReason; readonly message: string } | undefined
+  readonly failure: { readonly reason: ConnectFailureReason; readonly message: Message } | undefined
 }
 
 /** The result of trying one node that the cluster lists. */
@@ -21,7 +22,7 @@ export interface NodeReport {
   /** Whether it answered us. It may, although the cluster flags it as failed. */
   readonly answers: boolean
   /** Why it is not ok, in English. */
-  readonly reason: string | undefined
+  readonly reason: Message | undefined
   /** The same reason as data, for other languages. */
   readonly trouble?: TopologyNode['trouble']
 }
@@ -52,7 +53,7 @@ export interface NatProposal {
   readonly verdict: 'direct' | 'mapped' | 'found' | 'stranger' | 'lost'
   readonly actual: NodeAddress | undefined
   /** What happened at the announced (or mapped) address, if the node is not there. */
-  readonly detail: string | undefined
+  readonly detail: Message | undefined
 }
 
 /** Where secrets are kept: in the system's keychain, or in memory until the app ends. */

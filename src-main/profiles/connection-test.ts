@@ -1,6 +1,7 @@
 import { failureOfError } from '../client/connect-failure.ts'
 import type { OpenTarget } from '../client/target.ts'
 import type { NodeAddress } from '../shared/address.ts'
+import { fingerprintIn } from '../shared/fingerprint.ts'
 import type { Topology } from '../topology/topology.ts'
 import { TopologyWatch } from '../topology/topology-watch.ts'
 import type { ConnectionReport, SeedReport } from './connection-data.ts'
@@ -39,9 +40,7 @@ export async function testConnection({
     })),
     groups: first?.kind === 'sentinel' ? first.sentinelGroups?.map(({ name }) => name) : undefined,
     strangers: snapshots.filter(({ topology }) => !shareNode(first!, topology)).map(({ seed }) => seed),
-    hostKey: reports
-      .find(({ failure }) => failure?.reason === 'host-key')
-      ?.failure?.message.match(/SHA256:[A-Za-z0-9+/]{43}/)?.[0],
+    hostKey: fingerprintIn(reports.find(({ failure }) => failure?.reason === 'host-key')?.failure?.message),
   }
 }
 
@@ -55,7 +54,7 @@ async function lookFrom(
     const topology = await watch.refresh()
     return { report: { address: seed, durationMs: performance.now() - startedAt, failure: undefined }, topology }
   } catch (error) {
-    const { reason, message } = failureOfError(error, seed)
+    const { reason, text: message } = failureOfError(error, seed)
     return {
       report: { address: seed, durationMs: performance.now() - startedAt, failure: { reason, message } },
       topology: undefined,

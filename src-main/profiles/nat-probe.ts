@@ -5,6 +5,7 @@ import { formatAddress, sameAddress, type NodeAddress } from '../shared/address.
 import { askClusterNodes } from '../client/replies/nodes-substitute.ts'
 import { parseClusterNodes, type ClusterNodeLine } from '../client/replies/nodes.ts'
 import { authCommand, type Credentials } from '../client/credentials.ts'
+import { clientMessages } from '../client/messages.ts'
 import { mapConcurrently } from '../shared/concurrency.ts'
 import { NodeConnection } from '../client/node-connection.ts'
 import { preferredEndpointType, withPreferredEndpoints } from '../client/replies/preferred-endpoints.ts'
@@ -64,7 +65,7 @@ function proposalFor(
     const entry = path.natMap.find(announced)
     return { ...base, verdict: entry === undefined ? 'direct' : 'mapped', actual: entry?.actual ?? announced }
   }
-  const detail = 'failure' in answer ? answer.failure.message : `node ${answer.nodeId} answers there`
+  const detail = 'failure' in answer ? answer.failure.text : clientMessages.nodeAnswersThere(answer.nodeId)
   if (place !== undefined) return { ...base, verdict: 'found', actual: place, detail }
   return {
     ...base,

@@ -3,6 +3,7 @@ import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { ConnectFailure, type ConnectFailureReason } from '../client/connect-failure.ts'
 import { type Credentials, givenCredentials, type TlsSettings } from '../client/credentials.ts'
+import { clientMessages } from '../client/messages.ts'
 import type { OpenTarget } from '../client/target.ts'
 import type { NodeAddress } from '../shared/address.ts'
 import { NetworkPath } from '../client/transport/network-path.ts'
@@ -86,6 +87,6 @@ function fileOf(path: string | undefined, reason: ConnectFailureReason, at: Node
     return readFileSync(path.startsWith('~/') ? join(homedir(), path.slice(2)) : path)
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : String(error)
-    throw new ConnectFailure(reason, { host: at.host, port: at.port }, `the file ${path} cannot be read (${code})`)
+    throw new ConnectFailure(reason, { host: at.host, port: at.port }, clientMessages.profileFileUnreadable(path, code))
   }
 }

@@ -1,3 +1,4 @@
+import { clientMessages } from '../client/messages.ts'
 import { asciiLower, asciiTrim } from '../shared/ascii.ts'
 import type { NodeAddress } from '../shared/address.ts'
 import type { NatEntry } from '../client/transport/nat-map.ts'
@@ -9,6 +10,7 @@ import {
   type TunnelProfile,
 } from './profile.ts'
 import { bareHost } from '../client/transport/typed-address.ts'
+import { AppError } from '../shared/error.ts'
 
 /* Profiles as JSON, for the connections file and for import and export. The text may come from anywhere, so every field is checked. */
 
@@ -39,7 +41,7 @@ export function readProfiles(text: string): {
   const file = fieldsOf(value)
   const rows = file?.['connections']
   if (!FORMATS.includes(file?.['slotscopeConnections']) || !Array.isArray(rows))
-    throw new Error(`This is no list of Slotscope connections.${problem}`)
+    throw new AppError(clientMessages.noProfileList(problem))
   const profiles = rows
     .slice(0, MAX_PROFILES)
     .map(profileOf)
@@ -56,7 +58,7 @@ function parsed(text: string): { readonly value: unknown; readonly problem: stri
   try {
     return { value: JSON.parse(text), problem: '' }
   } catch (error) {
-    return { value: undefined, problem: ` ${error instanceof Error ? error.message : String(error)}` }
+    return { value: undefined, problem: ` ${(error as SyntaxError).message}` }
   }
 }
 

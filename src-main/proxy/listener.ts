@@ -1,7 +1,10 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
 import { createServer as createTlsServer } from 'node:tls'
-import { systemText } from '../client/connect-failure.ts'
+import { systemMessage } from '../client/connect-failure.ts'
+import { errorText, AppError } from '../shared/error.ts'
+import type { Message } from '../shared/message.ts'
+import { proxyMessages } from './messages.ts'
 
 /** TLS toward applications: the contents of PEM files. With a CA, each application must show a certificate that it has signed. */
 export interface ListenTls {
@@ -17,11 +20,11 @@ export interface ListenPlace {
 }
 
 /** The proxy can't start as it was asked to. The message says why. */
-export class ProxyRefusal extends Error {
+export class ProxyRefusal extends AppError {
   override readonly name = 'ProxyRefusal'
   readonly reason: 'port-in-use' | 'other'
 
-  constructor(message: string, reason: ProxyRefusal['reason'] = 'other') {
+  constructor(message: Message, reason: ProxyRefusal['reason'] = 'other') {
     super(message)
     this.reason = reason
   }
@@ -46,9 +49,8 @@ export async function listen(
     await once(server.listen({ host, port, backlog: 4096 }), 'listening')
   } catch (error) {
     const failure = error as NodeJS.ErrnoException
-    if (failure.code === 'EADDRINUSE')
-      throw new ProxyRefusal(`Port ${port} is in use. Choose another one.`, 'port-in-use')
-    throw new ProxyRefusal(`Cannot listen on ${host}:${port}: ${systemText(failure)}.`)
+    if (failure.code === 'EADDRINUSE') throw new ProxyRefusal(proxyMessages.portInUse(port), 'port-in-use')
+    throw new ProxyRefusal(proxyMessages.cannotListen(host, port, systemMessage(failure)))
   }
   // Out of file descriptors: the client that was turned away notices, and the others go on.
   server.on('error', () => undefined)
@@ -62,8 +64,6 @@ function tlsServer({ cert, key, ca }: ListenTls, onConnection: (socket: Socket) 
       (_, socket) => socket.destroy(),
     )
   } catch (error) {
-    throw new ProxyRefusal(
-      `The proxy's certificate or key cannot be used: ${error instanceof Error ? error.message : String(error)}.`,
-    )
+    throw new ProxyRefusal(proxyMessages.badCertificate(errorText(error)))
   }
 }

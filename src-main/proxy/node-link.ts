@@ -2,12 +2,14 @@ import { Socket } from 'node:net'
 import type { Bytes } from '../shared/bytes.ts'
 import { requestBytes } from '../resp/request-bytes.ts'
 import { ConnectFailure, failureOfError } from '../client/connect-failure.ts'
+import { clientMessages } from '../client/messages.ts'
 import type { NetworkPath } from '../client/transport/network-path.ts'
 import { checkIdentity } from '../client/transport/node-identity.ts'
 import { abort, type NodeStream } from '../client/transport/node-stream.ts'
 import type { NodeAddress } from '../shared/address.ts'
 import { withTimeout } from '../shared/timeout.ts'
 import { noteOwnSocket } from '../client/own-sockets.ts'
+import { english } from '../shared/message.ts'
 import { Fifo } from './fifo.ts'
 import { commandsOf, type Greeting } from './greeting.ts'
 import { decoded, errorReply, isError, messageOf } from './replies.ts'
@@ -41,7 +43,7 @@ export class GreetingRefused extends ConnectFailure {
 
 /** Whether another attempt may succeed, at this node or its successor. The node is not to blame if the proxy has run out of sockets. */
 export function isOutOfReach({ reason, detail }: ConnectFailure): boolean {
-  if (/\bE[MN]FILE\b|Too many open files/.test(detail)) return false
+  if (/\bE[MN]FILE\b|Too many open files/.test(english(detail))) return false
   return reason === 'unreachable' || reason === 'timeout' || reason === 'lost' || reason === 'tunnel'
 }
 
@@ -53,7 +55,7 @@ function isOtherUser(reply: Bytes): boolean {
 /** The proxy itself has closed the link. */
 export class LinkClosed extends ConnectFailure {
   constructor(address: NodeAddress) {
-    super('lost', address, 'Connection closed')
+    super('lost', address, clientMessages.closed)
   }
 }
 
@@ -207,9 +209,9 @@ export class NodeLink {
     stream.on('data', (chunk: Buffer) => this.#receive(chunk))
     stream.on('drain', this.#onTraffic)
     stream.on('error', (error) => this.close(failureOfError(error, this.address)))
-    stream.on('close', () => this.close(new ConnectFailure('lost', this.address, 'Server closed the connection')))
+    stream.on('close', () => this.close(new ConnectFailure('lost', this.address, clientMessages.closedByServer)))
     if (stream.destroyed)
-      throw stream.errored ?? new ConnectFailure('lost', this.address, 'Server closed the connection')
+      throw stream.errored ?? new ConnectFailure('lost', this.address, clientMessages.closedByServer)
   }
 
   async #greet(args: readonly Bytes[]): Promise<Bytes> {
@@ -219,7 +221,7 @@ export class NodeLink {
     this.#stream!.write(requestBytes(args), 'latin1')
     const reply = await withTimeout(promise, CONNECT_TIMEOUT_MS).finally(unlisten)
     if (reply === undefined)
-      throw new ConnectFailure('timeout', this.address, `no reply within ${CONNECT_TIMEOUT_MS} ms`)
+      throw new ConnectFailure('timeout', this.address, clientMessages.noReply(CONNECT_TIMEOUT_MS))
     return reply
   }
 

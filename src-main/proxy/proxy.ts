@@ -26,6 +26,7 @@ import { LongCursors } from './single/long-cursors.ts'
 import { SingleSession } from './single/single-session.ts'
 import { WriteOrder } from './single/write-order.ts'
 import type { OpenTarget } from '../client/target.ts'
+import { english } from '../shared/message.ts'
 import { SlotMap } from './slot-map.ts'
 
 const SWEEP_EVERY_MS = 500
@@ -59,7 +60,7 @@ export class ClusterProxy {
     const { path, login, credentials } = options
     const refusalReply = (args: readonly Bytes[]): Bytes | undefined => {
       const refusal = path.guard?.isOn === true ? refusalOf(args, map.commands) : undefined
-      return refusal === undefined ? undefined : errorReply(`READONLY ${bytesFromText(refusal)}`)
+      return refusal === undefined ? undefined : errorReply(`READONLY ${bytesFromText(english(refusal))}`)
     }
     this.#options = options
     this.recorder = new Recorder(map, options)

@@ -1,4 +1,5 @@
 import type { Bytes } from '../shared/bytes.ts'
+import type { Message } from '../shared/message.ts'
 
 /**
  * One reply of a server, in RESP2 or RESP3. Keeps its wire type, like hiredis: a status differs from a bulk string, and integers are exact.
@@ -6,7 +7,8 @@ import type { Bytes } from '../shared/bytes.ts'
  */
 export type RespValue =
   | { readonly type: 'simple'; readonly text: Bytes }
-  | { readonly type: 'error'; readonly message: Bytes }
+  /** Only an error that the client has made in place of a reply has `text`. */
+  | { readonly type: 'error'; readonly message: Bytes; readonly text?: Message }
   | { readonly type: 'integer'; readonly value: bigint }
   | { readonly type: 'bulk'; readonly bytes: Bytes }
   | { readonly type: 'nil' }

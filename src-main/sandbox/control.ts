@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import type { NodeAddress } from '../shared/address.ts'
 import { listSandboxes, type SandboxDescription, type SandboxListing } from './data-folder.ts'
 import type { Fault } from './faults/fault-data.ts'
+import { sandboxMessages } from './messages.ts'
 import { asRefusal, SandboxRefusal } from './refusal.ts'
 
 /*
@@ -87,7 +88,7 @@ export async function controlSandbox(
   )
   const failed = new Promise<never>((_resolve, reject) => {
     socket.once('error', (failure) =>
-      reject(new SandboxRefusal('NODE_FAILED', `the sandbox "${name}" could not be reached: ${failure.message}`)),
+      reject(new SandboxRefusal('NODE_FAILED', sandboxMessages.unreachable(name, failure.message))),
     )
   })
   socket.write(`${JSON.stringify(request)}\n`)
@@ -95,12 +96,8 @@ export async function controlSandbox(
   socket.destroy()
   const reply = parse(line) as ControlAnswer | undefined
   if (reply?.ok === true) return reply.nodes ?? []
-  if (reply?.message === NO_REQUEST)
-    throw new SandboxRefusal(
-      'UNSUPPORTED',
-      `the sandbox "${name}" runs in another version of Slotscope, which can't do this`,
-    )
-  throw new SandboxRefusal('UNSUPPORTED', reply?.message ?? `the sandbox "${name}" ended without an answer`)
+  if (reply?.message === NO_REQUEST) throw new SandboxRefusal('UNSUPPORTED', sandboxMessages.otherVersion(name))
+  throw new SandboxRefusal('UNSUPPORTED', reply?.message ?? sandboxMessages.endedSilently(name))
 }
 
 /** What the sandbox of that name says of itself. @throws SandboxRefusal NOT_FOUND unless it runs and is ready */

@@ -6,6 +6,7 @@ import type { StandingFaults } from './faults/fault-data.ts'
 import { hiddenHostOf } from './faults/hidden-address.ts'
 import { emptyFolder, holderOf, lockFolder, unlockFolder } from './folder-lock.ts'
 import { HOST } from './host.ts'
+import { sandboxMessages } from './messages.ts'
 import type { NodeRole } from './modes/mode.ts'
 import type { SandboxModeName } from './modes/modes.ts'
 import { SandboxRefusal } from './refusal.ts'
@@ -151,7 +152,7 @@ export function leftNodeFolders(root = sandboxesFolder()): LeftNodeFolder[] {
  */
 export function removeKept(name: string, root = sandboxesFolder()): void {
   if (!listSandboxes(root).some((listing) => listing.name === name))
-    throw new SandboxRefusal('NOT_FOUND', `there are no data of a sandbox called "${name}"`)
+    throw new SandboxRefusal('NOT_FOUND', sandboxMessages.noData(name))
   // Under the lock, so that nobody can start on this data meanwhile.
   take(root, name).release({ keep: false })
 }
@@ -159,8 +160,7 @@ export function removeKept(name: string, root = sandboxesFolder()): void {
 function take(root: string, name: string): DataFolder {
   const path = join(root, folderName(name))
   const holder = lockFolder(path)
-  if (holder !== undefined)
-    throw new SandboxRefusal('NAME_TAKEN', `a sandbox called "${name}" is already running (process ${holder})`)
+  if (holder !== undefined) throw new SandboxRefusal('NAME_TAKEN', sandboxMessages.alreadyRunning(name, holder))
   return lockedFolder(name, path)
 }
 

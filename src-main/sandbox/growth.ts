@@ -3,6 +3,7 @@ import { replyBytes } from '../resp/reply-value.ts'
 import type { NodeAddress } from '../shared/address.ts'
 import { withNode } from './connect.ts'
 import { HOST } from './host.ts'
+import { sandboxMessages } from './messages.ts'
 import { SANDBOX_MODES } from './modes/modes.ts'
 import { reserveNear, type PortReservation } from './ports.ts'
 import { placeOf } from './places.ts'
@@ -17,9 +18,9 @@ const MAX_NODES_AT_ONCE = 100
  */
 export async function addNodes(nodes: SandboxNodes, count: number): Promise<NodeAddress[]> {
   if (SANDBOX_MODES[nodes.plan.mode].hasBus !== true)
-    throw new SandboxRefusal('UNSUPPORTED', 'only a cluster takes further nodes')
+    throw new SandboxRefusal('UNSUPPORTED', sandboxMessages.onlyClustersGrow)
   if (!Number.isInteger(count) || count < 1 || count > MAX_NODES_AT_ONCE)
-    throw new SandboxRefusal('BAD_OPTIONS', `1 to ${MAX_NODES_AT_ONCE} nodes can be added at once, not ${count}`)
+    throw new SandboxRefusal('BAD_OPTIONS', sandboxMessages.badNodeCount(MAX_NODES_AT_ONCE, count))
   const { board } = nodes
   const ports = await nodes.startNew(
     () => reserveUnused(nodes, count),

@@ -1,6 +1,6 @@
-import { plural } from '../shared/plural.ts'
 import type { SandboxDescription } from './data-folder.ts'
 import type { SandboxEngine } from './engines.ts'
+import { sandboxMessages } from './messages.ts'
 import type { SandboxOptions } from './options.ts'
 import { SandboxRefusal } from './refusal.ts'
 
@@ -23,10 +23,7 @@ export function optionsOnKept(options: SandboxOptions, kept: SandboxDescription)
   // Servers behind a relay have written their hidden addresses into their files.
   if (names.every((name) => asked[name] === undefined || asked[name] === was[name]))
     return { ...options, ...was, relay: options.relay === true || kept.relay }
-  const nodes = `${plural(kept.masters, 'primary', 'primaries')} with ${plural(kept.replicas, 'replica')} each`
+  const nodes = sandboxMessages.shape(kept.masters, kept.replicas)
   const where = `mode ${was.mode}, ${was.engine}, from port ${was.port}`
-  throw new SandboxRefusal(
-    'NAME_TAKEN',
-    `"${kept.name}" has kept data of ${nodes} (${where}); start it so, or take another name`,
-  )
+  throw new SandboxRefusal('NAME_TAKEN', sandboxMessages.keptWithOtherShape(kept.name, nodes, where))
 }

@@ -4,6 +4,7 @@ import { replyBytes } from '../resp/reply-value.ts'
 import type { NodeConnection } from '../client/node-connection.ts'
 import { databaseSizesIn, parseInfoFields } from '../client/replies/info.ts'
 import { scanNode } from '../client/scan.ts'
+import { sandboxMessages } from './messages.ts'
 import { SandboxRefusal } from './refusal.ts'
 
 const SCANNED_AT_ONCE = 1000
@@ -48,5 +49,5 @@ async function countSeen(keys: readonly Bytes[], ownerOf: OwnerOf): Promise<numb
 }
 
 function refuseSilent({ address }: NodeConnection): never {
-  throw new SandboxRefusal('NODE_FAILED', `node ${address.port} does not say which keys it has`)
+  throw new SandboxRefusal('NODE_FAILED', sandboxMessages.keysUnknown(address.port))
 }

@@ -1,5 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatAddress } from '../shared/address.ts'
+import { english, type Message } from '../shared/message.ts'
+import { sandboxMessages } from './messages.ts'
 import type { NodeIdentity } from './modes/mode.ts'
 import { SandboxRefusal } from './refusal.ts'
 import type { Membership, SandboxNode } from './snapshot.ts'
@@ -42,8 +44,8 @@ export class NodeBoard {
     this.#onChange()
   }
 
-  setStatus(port: number, status: SandboxNode['status'], reason?: string): void {
-    this.#update(port, { status, reason })
+  setStatus(port: number, status: SandboxNode['status'], reason?: Message): void {
+    this.#update(port, { status, reason: reason && english(reason) })
   }
 
   identify(identities: readonly NodeIdentity[]): void {
@@ -60,7 +62,7 @@ export class NodeBoard {
    */
   at(port: number): SandboxNode {
     const node = this.#nodes.get(port)
-    if (node === undefined) throw new SandboxRefusal('NOT_FOUND', `this sandbox has no node on port ${port}`)
+    if (node === undefined) throw new SandboxRefusal('NOT_FOUND', sandboxMessages.noSuchPort(port))
     return node
   }
 

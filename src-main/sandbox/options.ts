@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { type AccessOptions, OPEN_ACCESS, type SandboxAccess } from './access/access.ts'
 import type { SandboxEngine } from './engines.ts'
+import { sandboxMessages } from './messages.ts'
 import type { Amount, ModePlan } from './modes/mode.ts'
 import { SANDBOX_MODES, type SandboxModeName } from './modes/modes.ts'
 import { SandboxRefusal } from './refusal.ts'
@@ -103,7 +104,7 @@ export function checkOptions(options: SandboxOptions): void {
   checkAmount(mode, replicas, SANDBOX_MODES[mode].replicas, ['replica for each primary', 'replicas for each primary'])
   for (const name of ['chain', 'nodeTimeoutMs', 'atomicSlotMigration'] as const) {
     if (asked[name] && !SANDBOX_MODES[mode].takes.includes(name))
-      throw new SandboxRefusal('BAD_OPTIONS', `the mode "${mode}" has no ${WORDS[name]}`)
+      throw new SandboxRefusal('BAD_OPTIONS', sandboxMessages.optionUnsupported(mode, WORDS[name]))
   }
   if (options.acl !== undefined && SANDBOX_MODES[mode].sentinels > 0) {
     throw new SandboxRefusal(
@@ -123,7 +124,7 @@ function checkAmount(
   const [bound, words] = amount < least ? [least, 'at least'] : [most, 'at most']
   throw new SandboxRefusal(
     'BAD_OPTIONS',
-    `the mode "${mode}" has ${words} ${bound} ${what[bound === 1 ? 0 : 1]}, not ${amount}`,
+    sandboxMessages.amountOutOfRange(mode, words, bound, what[bound === 1 ? 0 : 1], amount),
   )
 }
 

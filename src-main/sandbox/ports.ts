@@ -1,4 +1,6 @@
 import { createServer } from 'node:net'
+import type { Message } from '../shared/message.ts'
+import { sandboxMessages } from './messages.ts'
 import { claimPort, isClaimedHere, type ReleaseClaim } from './port-claims.ts'
 import { SandboxRefusal } from './refusal.ts'
 
@@ -42,7 +44,7 @@ export function reservePorts(
     if (found !== undefined) return found
     throw new SandboxRefusal(
       'NO_FREE_PORTS',
-      `no ${count} consecutive free ports${offsets === WITH_BUS ? ' (with their bus ports)' : ''} between ${FIRST_PORT} and ${LAST_PORT} on ${host}`,
+      sandboxMessages.noFreePorts(count, offsets === WITH_BUS, FIRST_PORT, LAST_PORT, host),
     )
   })
 }
@@ -141,9 +143,9 @@ async function claimAll(
   }
 }
 
-function inUse(host: string, { clientPort, port, isClaimed }: Taken): string {
-  const what = port === clientPort ? `port ${port}` : `port ${port} (the bus port of ${clientPort})`
-  return `${what} on ${host} is in use; stop ${isClaimed ? 'the sandbox that has it' : 'what listens there'} or choose another first port`
+function inUse(host: string, { clientPort, port, isClaimed }: Taken): Message {
+  const what = port === clientPort ? sandboxMessages.port(port) : sandboxMessages.busPort(port, clientPort)
+  return sandboxMessages.portInUse(what, host, isClaimed)
 }
 
 /** True if a listener could be opened at that address right now. */

@@ -1,3 +1,6 @@
+import { errorText, AppError } from '../shared/error.ts'
+import type { Message } from '../shared/message.ts'
+
 /** Why a sandbox refused a request or gave up. */
 export type SandboxRefusalCode =
   | 'BAD_OPTIONS' // the mode can't do what the options ask for
@@ -12,11 +15,11 @@ export type SandboxRefusalCode =
   | 'UNSUPPORTED' // the engine cannot do this to a node, or not in its present state
 
 /** A refusal with its reason in words. Everything in this folder that fails throws one. */
-export class SandboxRefusal extends Error {
+export class SandboxRefusal extends AppError {
   override readonly name = 'SandboxRefusal'
   readonly code: SandboxRefusalCode
 
-  constructor(code: SandboxRefusalCode, message: string) {
+  constructor(code: SandboxRefusalCode, message: Message) {
     super(message)
     this.code = code
   }
@@ -25,5 +28,5 @@ export class SandboxRefusal extends Error {
 /** Any failure as a refusal. Errors that are not refusals count as NODE_FAILED. */
 export function asRefusal(failure: unknown): SandboxRefusal {
   if (failure instanceof SandboxRefusal) return failure
-  return new SandboxRefusal('NODE_FAILED', failure instanceof Error ? failure.message : String(failure))
+  return new SandboxRefusal('NODE_FAILED', errorText(failure))
 }

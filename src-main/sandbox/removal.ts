@@ -6,6 +6,7 @@ import { connectTo, withNode } from './connect.ts'
 import { HOST } from './host.ts'
 import { countLoneKeys } from './lone-keys.ts'
 import { myselfIn, type NodeBeliefs } from './members.ts'
+import { sandboxMessages } from './messages.ts'
 import { placeOf } from './places.ts'
 import { SandboxRefusal } from './refusal.ts'
 import type { SandboxNodes } from './sandbox-nodes.ts'
@@ -22,21 +23,16 @@ interface Member {
  */
 export async function removeNode(nodes: SandboxNodes, port: number): Promise<void> {
   if (nodes.board.at(port).membership === 'member')
-    throw new SandboxRefusal('UNSUPPORTED', `node ${port} is a member of the cluster, which has to remove it first`)
+    throw new SandboxRefusal('UNSUPPORTED', sandboxMessages.stillMember(port))
   const members = await membersOf(nodes)
   try {
-    if (members.length === 0)
-      throw new SandboxRefusal(
-        'UNSUPPORTED',
-        'no node of the cluster answers, which could say whether it still needs this one',
-      )
+    if (members.length === 0) throw new SandboxRefusal('UNSUPPORTED', sandboxMessages.clusterSilent)
     if (members.some(({ beliefs }) => isKnownIn(beliefs, port)))
-      throw new SandboxRefusal('UNSUPPORTED', `node ${port} is still known to members of the cluster`)
+      throw new SandboxRefusal('UNSUPPORTED', sandboxMessages.stillKnown(port))
     const loneCount = await whileItRuns(nodes, port, (connection) =>
       countLoneKeys(connection, (slot) => members.find(({ beliefs }) => serves(beliefs, slot))?.connection),
     )
-    if (loneCount > 0)
-      throw new SandboxRefusal('UNSUPPORTED', `node ${port} has ${loneCount} key(s) that the cluster does not have`)
+    if (loneCount > 0) throw new SandboxRefusal('UNSUPPORTED', sandboxMessages.hasOnlyCopies(port, loneCount))
   } finally {
     for (const { connection } of members) connection.close()
   }

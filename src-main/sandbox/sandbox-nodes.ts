@@ -145,7 +145,7 @@ export class SandboxNodes {
       await this.start(port)
     } catch (failure) {
       const refusal = asRefusal(failure)
-      this.board.setStatus(port, 'crashed', refusal.message)
+      this.board.setStatus(port, 'crashed', refusal.text)
       throw refusal
     }
   }

@@ -1,5 +1,6 @@
 import { HOST } from './host.ts'
 import { keptMemberships } from './kept-members.ts'
+import { sandboxMessages } from './messages.ts'
 import { untilInSync } from './modes/in-sync.ts'
 import type { ReadyOptions, SandboxMode } from './modes/mode.ts'
 import { SANDBOX_MODES } from './modes/modes.ts'
@@ -137,6 +138,6 @@ export class SandboxStart {
   }
 
   #checkCancelled(): void {
-    if (this.#signal.aborted) throw new SandboxRefusal('CANCELLED', 'stopped while starting')
+    if (this.#signal.aborted) throw new SandboxRefusal('CANCELLED', sandboxMessages.stoppedWhileStarting)
   }
 }

@@ -4,6 +4,7 @@ import type { NodeAddress } from '../shared/address.ts'
 import { NO_FAULTS } from '../engine/faults/standing-faults.ts'
 import type { SendBusReport } from '../engine/bus-batches.ts'
 import type { SendRedirects } from '../engine/redirect-batches.ts'
+import { isCoded, english, type Message } from '../shared/message.ts'
 import { prepareAccess } from './access/access.ts'
 import { ClusterWatch } from './cluster-watch.ts'
 import { openControl, type ControlRequest, type ControlSocket } from './control.ts'
@@ -16,6 +17,7 @@ import { makeHost } from './hosts/make-host.ts'
 import { optionsOnKept } from './kept-data.ts'
 import { KeptRoles, type RoleKeeper } from './kept-roles.ts'
 import { endLeftServers } from './left-servers.ts'
+import { sandboxMessages } from './messages.ts'
 import { SANDBOX_MODES } from './modes/modes.ts'
 import { findNode, NodeBoard } from './node-board.ts'
 import { checkOptions, planOf, type SandboxOptions, type SandboxPlan } from './options.ts'
@@ -42,7 +44,7 @@ export class Sandbox {
   #roles: RoleKeeper | undefined
   #description: SandboxDescription | undefined
   #status: Status = 'starting'
-  #reason: string | undefined
+  #reason: Message | undefined
   #readyMs: number | undefined
   #isFormed = false
   #stopping: Promise<void> | undefined
@@ -59,7 +61,8 @@ export class Sandbox {
       engine: this.#plan.engine,
       mode: this.#plan.mode,
       status: this.#status,
-      reason: this.#reason,
+      reason: this.#reason && english(this.#reason),
+      ...(isCoded(this.#reason) && { reasonText: this.#reason }),
       nodes: this.#board.list,
       faults: this.#faults?.standing ?? NO_FAULTS,
       barredFaults: barredFaultsOf(this.#plan),
@@ -87,9 +90,11 @@ export class Sandbox {
       await this.#bringUp()
     } catch (failure) {
       const isCancelled = this.#cancel.signal.aborted
-      const refusal = isCancelled ? new SandboxRefusal('CANCELLED', 'stopped while starting') : asRefusal(failure)
+      const refusal = isCancelled
+        ? new SandboxRefusal('CANCELLED', sandboxMessages.stoppedWhileStarting)
+        : asRefusal(failure)
       await this.#tearDown()
-      this.#setStatus(isCancelled ? 'stopped' : 'failed', refusal.message)
+      this.#setStatus(isCancelled ? 'stopped' : 'failed', refusal.text)
       throw refusal
     }
     this.#readyMs = Math.round(performance.now() - startedAt)
@@ -264,7 +269,7 @@ export class Sandbox {
   }
 
   #checkReady(): void {
-    if (this.#status !== 'ready') throw new SandboxRefusal('UNSUPPORTED', `the sandbox is ${this.#status}`)
+    if (this.#status !== 'ready') throw new SandboxRefusal('UNSUPPORTED', sandboxMessages.notRunning(this.#status))
   }
 
   get #running(): SandboxNodes {
@@ -276,7 +281,7 @@ export class Sandbox {
     this.#options.onProgress?.({ sandboxId: this.sandboxId, step, done, total })
   }
 
-  #setStatus(status: Status, reason?: string): void {
+  #setStatus(status: Status, reason?: Message): void {
     this.#status = status
     this.#reason = reason
     this.#changed()

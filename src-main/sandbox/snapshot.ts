@@ -1,3 +1,4 @@
+import type { CodedMessage } from '../shared/message.ts'
 import type { SandboxEngine } from './engines.ts'
 import type { BarredFaults, StandingFaults } from './faults/fault-data.ts'
 import type { NodeRole } from './modes/mode.ts'
@@ -30,6 +31,8 @@ export interface SandboxSnapshot {
   readonly mode: SandboxModeName
   readonly status: 'starting' | 'ready' | 'stopping' | 'stopped' | 'failed'
   readonly reason: string | undefined
+  /** The reason with its code, for other languages. */
+  readonly reasonText?: CodedMessage
   readonly nodes: readonly SandboxNode[]
   readonly faults: StandingFaults
   /** The faults that it can't have, each with the reason. */

@@ -11,7 +11,10 @@ import { Spool } from '../keys/bulk/spool.ts'
 import { BulkRefusal } from '../keys/bulk/trouble.ts'
 import { watchForSwap } from '../keys/bulk/wipe-watch.ts'
 import { workOf } from '../keys/bulk/work-of.ts'
+import { fileMessages } from '../keys/messages/file.ts'
+import type { Message } from '../shared/message.ts'
 import type { CallerScope, CallTable } from './call-table.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 import type { ServiceContext } from './service-context.ts'
 
 const MAX_RUNNING = 4
@@ -31,7 +34,7 @@ export class BulkJobs {
     {
       readonly connectionId: string
       readonly reach: ClusterConnections
-      readonly swap: () => Promise<string | undefined>
+      readonly swap: () => Promise<Message | undefined>
     }
   >()
   readonly #spools = new Map<string, Spool>()
@@ -53,7 +56,7 @@ export class BulkJobs {
 
   get(jobId: string): Job {
     const job = this.#jobs.get(jobId)?.job
-    if (job === undefined) throw new Refusal('NOT_FOUND', 'there is no such job')
+    if (job === undefined) throw new Refusal('NOT_FOUND', serviceMessages.noSuchJob)
     return job
   }
 
@@ -88,7 +91,7 @@ export class BulkJobs {
       this.#spools.set(sessionId, new Spool())
     }
     const spool = this.#spools.get(sessionId)
-    if (spool?.sizeBytes !== offset) throw new BulkRefusal('the file has to be chosen again')
+    if (spool?.sizeBytes !== offset) throw new BulkRefusal(fileMessages.chooseAgain)
     await spool.append(Buffer.from(base64, 'base64'))
   }
 
@@ -102,8 +105,7 @@ export class BulkJobs {
       order.kind === 'export'
         ? undefined
         : connections.getForChange(order.kind === 'copy' ? order.targetId : connectionId)
-    if (this.running.length >= MAX_RUNNING)
-      throw new BulkRefusal(`${MAX_RUNNING} jobs are running already; wait for one, or stop it`)
+    if (this.running.length >= MAX_RUNNING) throw new BulkRefusal(serviceMessages.tooManyJobs(MAX_RUNNING))
     const from = this.#confirmed(sessionId, connectionId, source.reachOf(keyspace))
     const sameKeyspace = target === source ? from.keyspace : undefined
     const toChange =
@@ -118,7 +120,7 @@ export class BulkJobs {
     const counted = this.#counted.get(sessionId)
     const breach =
       (await from.identify()) ?? (await to?.identify()) ?? (counted?.reach === from ? await counted.swap() : undefined)
-    if (breach !== undefined) throw new BulkRefusal(`${breach} Open this dialog again.`)
+    if (breach !== undefined) throw new BulkRefusal(serviceMessages.openDialogAgain(breach))
     const job = new Job({
       connectionId,
       connectionName: source.info.name,
@@ -134,7 +136,7 @@ export class BulkJobs {
     for (const entry of new Set([source, target ?? source])) {
       void ended.then(
         entry.onClosed(() => {
-          job.stop('The connection was closed.')
+          job.stop(serviceMessages.jobConnectionClosed)
           return ended
         }),
       )
@@ -147,7 +149,7 @@ export class BulkJobs {
   }
 
   forget(jobId: string): void {
-    if (!this.get(jobId).isOver) throw new Refusal('REFUSED', 'the job is still running')
+    if (!this.get(jobId).isOver) throw new Refusal('REFUSED', serviceMessages.jobStillRunning)
     this.#jobs.delete(jobId)
     this.tell()
   }
@@ -179,7 +181,7 @@ export class BulkJobs {
 
   #takeSpool(sessionId: string): Spool {
     const spool = this.#spools.get(sessionId)
-    if (spool === undefined) throw new BulkRefusal('the file has to be chosen again')
+    if (spool === undefined) throw new BulkRefusal(fileMessages.chooseAgain)
     this.#spools.delete(sessionId)
     return spool
   }
@@ -216,5 +218,5 @@ export function bulkCalls(jobs: BulkJobs): CallTable<keyof BulkAnswers> {
 }
 
 function refuse(error: unknown): never {
-  throw error instanceof BulkRefusal ? new Refusal('REFUSED', error.message) : error
+  throw error instanceof BulkRefusal ? new Refusal('REFUSED', error.text) : error
 }

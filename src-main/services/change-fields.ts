@@ -1,10 +1,23 @@
 import type { RefusedField } from '../contract/errors.ts'
+import { hasCode } from '../shared/message.ts'
 import type { TribRefusal, WantedChange } from '../trib/api.ts'
+import { moveMessages } from '../trib/messages/move.ts'
+import { preflightMessages } from '../trib/messages/preflight.ts'
+
+/** These name --allow-eviction as a way out. */
+const OFFER_EVICTION = [
+  preflightMessages.encodingDiffers,
+  preflightMessages.raiseMaxmemory,
+  preflightMessages.wouldEvict,
+  preflightMessages.needsInfo,
+  preflightMessages.evictKeys,
+  preflightMessages.replicaEvicted,
+]
 
 /** The choice that a refused plan is about, so that the page can say it there. */
-export function fieldOfRefusal({ kind }: WantedChange, { code, message }: TribRefusal): RefusedField | undefined {
-  if (message.includes('cannot be moved as a whole')) return 'migration'
-  if (code === 'TARGET_REFUSES' && message.includes('--allow-eviction')) return 'eviction'
+export function fieldOfRefusal({ kind }: WantedChange, { code, text }: TribRefusal): RefusedField | undefined {
+  if (hasCode(text, moveMessages.notAtomic)) return 'migration'
+  if (code === 'TARGET_REFUSES' && OFFER_EVICTION.some((entry) => hasCode(text, entry))) return 'eviction'
   if (code === 'NOT_REPAIRED') return 'givesUpLost'
   switch (kind) {
     case 'reshard':

@@ -33,6 +33,7 @@ import { endedOf, isAbout, isReversible, originOf, unfinishedOf } from '../trib/
 import { ClientLatency, nodesConcerned } from '../trib/change/client-latency.ts'
 import type { CallTable } from './call-table.ts'
 import type { Connections } from './connections.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 import { refusing } from './refusals.ts'
 
 interface KeptPlan {
@@ -108,10 +109,10 @@ export class Changes {
   /** Starts a plan as it was shown. */
   execute(planId: string): ChangeInfo {
     const kept = this.#plans.get(planId)
-    if (kept === undefined) throw new Refusal('NOT_FOUND', 'there is no such plan any more: plan again')
+    if (kept === undefined) throw new Refusal('NOT_FOUND', serviceMessages.planExpired)
     const { connectionId, wanted, plan, request, login } = kept
     this.#connections.getForChange(connectionId)
-    if (plan === undefined && !runsWithoutPlan(wanted)) throw new Refusal('REFUSED', 'there is nothing to do')
+    if (plan === undefined && !runsWithoutPlan(wanted)) throw new Refusal('REFUSED', serviceMessages.nothingToDo)
     const facts = { connectionId, kind: wanted.kind, operationKind: wanted.kind, ...originOf({ ...request, plan }) }
     const info = this.#start(
       { ...facts, plan, login, start: { keysPerSecond: request.settings?.keysPerSecond } },
@@ -135,7 +136,7 @@ export class Changes {
         one.header.operationId === operationId &&
         (one.outcome === undefined || (how === 'rollback' && isReversible(one))),
     )
-    if (journal === undefined) throw new Refusal('NOT_FOUND', 'there is no unfinished operation with this name')
+    if (journal === undefined) throw new Refusal('NOT_FOUND', serviceMessages.noUnfinishedOperation)
     const login =
       given ?? [...this.#changes.values()].findLast(({ run }) => run.progress.operationId === operationId)?.login
     const request = this.#requestFor(connectionId, login)
@@ -177,7 +178,7 @@ export class Changes {
   /** The run of a change that this app has started. @throws Refusal NOT_FOUND */
   runOf(changeId: string): ChangeRun {
     const change = this.#changes.get(changeId)
-    if (change === undefined) throw new Refusal('NOT_FOUND', 'there is no such change')
+    if (change === undefined) throw new Refusal('NOT_FOUND', serviceMessages.noSuchChange)
     return change.run
   }
 
@@ -206,7 +207,7 @@ export class Changes {
     const known = listAllJournals(this.#place).some(
       ({ header }) => header.operationId === operationId && isAbout(header.plan, members),
     )
-    if (!known) throw new Refusal('NOT_FOUND', 'there is no such operation')
+    if (!known) throw new Refusal('NOT_FOUND', serviceMessages.noSuchOperation)
     return readOperationLog(folderOfJournal(this.#place, operationId), operationId)
   }
 
@@ -233,7 +234,7 @@ export class Changes {
   #start({ plan, start, ...facts }: Begun, act: (handles: RunHandles) => Promise<unknown>): ChangeInfo {
     const { connectionId } = facts
     if ([...this.#changes.values()].some((one) => one.connectionId === connectionId && one.run.isRunning))
-      throw new Refusal('REFUSED', 'another change of this cluster is under way')
+      throw new Refusal('REFUSED', serviceMessages.changeUnderWay)
     const names = new Map(plan?.nodes.map(({ nodeId, host, port }) => [nodeId, `${host}:${port}`]))
     const tell = (): void => this.#emit('trib.changed', infoOf(change))
     const run = new ChangeRun(

@@ -18,13 +18,13 @@ import type { Topology } from '../topology/topology.ts'
 import { TopologyWatch } from '../topology/topology-watch.ts'
 import { TraceLog } from '../client/router/trace-log.ts'
 import type { NodeAccess } from '../client/target.ts'
+import { isSameMessage, type Message } from '../shared/message.ts'
 import { checkGroup, checkKeyspace } from './keyspace-check.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 import { feedTraces } from './trace-feed.ts'
 
 /** The lab has no use for blocking commands, and one that hangs would hold up all later ones. */
 const LAB_TIMEOUT_MS = 10_000
-const OTHER_CLUSTER =
-  'This address leads to another cluster now, so the connection was made read-only. To change that cluster, connect again or turn read-only off.'
 
 export interface ConnectionRequest {
   readonly profile: ConnectionProfile
@@ -58,7 +58,7 @@ export class ConnectionEntry {
   #group: string | undefined
   #status: ConnectionInfo['status'] = 'connecting'
   #statusSinceMs = Date.now()
-  #reason: string | undefined
+  #reason: Message | undefined
   /** Kind, address and group, as the pages know them. */
   #told = ''
   #lastSnapshot: Topology | undefined
@@ -88,7 +88,7 @@ export class ConnectionEntry {
         emit('topology.changed', { connectionId, topology })
       },
       onFailure: (failure) =>
-        failure === undefined ? this.#setStatus('open') : this.#setStatus('broken', failure.message),
+        failure === undefined ? this.#setStatus('open') : this.#setStatus('broken', failure.text),
     })
     this.#reach = new ClusterConnections({ ...target, watch: this.watch })
     this.#endFeed = feedTraces(this.traceLog, (batch) => emit('trace.batch', { connectionId, ...batch }))
@@ -114,7 +114,7 @@ export class ConnectionEntry {
       kind: this.watch.topology?.kind ?? 'cluster',
       status: this.#status,
       statusSinceMs: this.#statusSinceMs,
-      reason: this.#reason ?? (this.#hasChangedCluster ? OTHER_CLUSTER : undefined),
+      reason: this.#reason ?? (this.#hasChangedCluster ? serviceMessages.otherCluster : undefined),
       sandboxId: this.#request.sandboxId,
       profileId: this.#request.profileId,
       environment,
@@ -145,7 +145,7 @@ export class ConnectionEntry {
 
   /** Connections to its nodes for metrics, which need no Sentinel group. @throws Refusal before the first snapshot */
   get reach(): ClusterConnections {
-    if (this.watch.topology === undefined) throw new Refusal('REFUSED', 'the first picture is still being taken')
+    if (this.watch.topology === undefined) throw new Refusal('REFUSED', serviceMessages.noSnapshotYet)
     return this.#reach.in(this.#keyspace)
   }
 
@@ -313,8 +313,8 @@ export class ConnectionEntry {
     this.#onStatus()
   }
 
-  #setStatus(status: ConnectionInfo['status'], reason?: string): void {
-    if (this.#status === status && this.#reason === reason) return
+  #setStatus(status: ConnectionInfo['status'], reason?: Message): void {
+    if (this.#status === status && isSameMessage(this.#reason, reason)) return
     if (this.#status !== status) this.#statusSinceMs = Date.now()
     this.#status = status
     this.#reason = reason

@@ -11,6 +11,7 @@ import type { CallTable } from './call-table.ts'
 import { profileOf, secretsOf } from './connection-draft.ts'
 import { ConnectionEntry, type ConnectionRequest } from './connection-entry.ts'
 import type { Connections } from './connections.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 import type { Profiles } from './profiles.ts'
 import { refusing } from './refusals.ts'
 
@@ -86,11 +87,8 @@ async function searchNodes(test: ConnectionTest): Promise<readonly NatProposal[]
     const { kind, nodes } = await testConnection(test)
     if (kind === undefined || kind === 'cluster') throw error
     const silent = nodes.filter(({ answers }) => !answers).map(({ address }) => formatAddress(address))
-    const advice =
-      silent.length === 0
-        ? 'All these servers answer, so they need no more rows.'
-        : `Type a row for each server that does not answer: ${silent.join(', ')}.`
-    throw new Refusal('REFUSED', `Only the nodes of a cluster can be searched for. ${advice}`)
+    const advice = silent.length === 0 ? serviceMessages.noRowsNeeded : serviceMessages.typeRows(silent.join(', '))
+    throw new Refusal('REFUSED', serviceMessages.searchNeedsCluster(advice))
   }
 }
 

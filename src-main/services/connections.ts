@@ -5,6 +5,7 @@ import type { Whereabouts } from '../topology/moved-nodes.ts'
 import type { ClusterConnections } from '../topology/connections/cluster-connections.ts'
 import type { Keyspace } from '../topology/connections/connections-data.ts'
 import { ConnectionEntry, type ConnectionRequest } from './connection-entry.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 import { refusing } from './refusals.ts'
 
 /** Longer than a failover takes with the sandbox's node timeout. */
@@ -40,7 +41,7 @@ export class Connections {
   /** The connection with this id. @throws Refusal NOT_FOUND */
   get(connectionId: string): ConnectionEntry {
     const entry = this.#entries.get(connectionId)
-    if (entry === undefined) throw new Refusal('NOT_FOUND', 'there is no such connection')
+    if (entry === undefined) throw new Refusal('NOT_FOUND', serviceMessages.noSuchConnection)
     return entry
   }
 
@@ -52,20 +53,17 @@ export class Connections {
   /** Like {@link get}, for calls that change the cluster. @throws Refusal NOT_FOUND, or READ_ONLY for a read-only connection */
   getForChange(connectionId: string): ConnectionEntry {
     const entry = this.get(connectionId)
-    if (entry.info.readOnly) throw new Refusal('READ_ONLY', `${entry.info.name} is connected read-only`)
+    if (entry.info.readOnly) throw new Refusal('READ_ONLY', serviceMessages.readOnly(entry.info.name))
     return entry
   }
 
   /** Connections for keys that are to be changed. @throws Refusal, READ_ONLY also while a replica is read */
   reachForChange(connectionId: string, keyspace: Keyspace | undefined): ClusterConnections {
     const reach = this.getForChange(connectionId).reachOf(keyspace)
-    if (reach.isReadOnly) throw new Refusal('READ_ONLY', 'a replica is being read, so nothing can be changed')
+    if (reach.isReadOnly) throw new Refusal('READ_ONLY', serviceMessages.replicaBeingRead)
     // What a writable replica takes reaches nobody else, and is gone with its next full sync.
     if (reach.primaries.some(({ role }) => role === 'replica'))
-      throw new Refusal(
-        'REFUSED',
-        'this server is a replica, and its primary is not known to this user; connect to the primary',
-      )
+      throw new Refusal('REFUSED', serviceMessages.primaryUnknown)
     return reach
   }
 

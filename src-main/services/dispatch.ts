@@ -1,8 +1,7 @@
 import * as v from 'valibot'
-import { callSchemas } from '../contract/contract.ts'
-import type { CallName } from '../contract/contract.ts'
-import { Refusal } from '../contract/errors.ts'
-import type { Result } from '../contract/errors.ts'
+import { callSchemas, type CallName } from '../contract/contract.ts'
+import { Refusal, type Result } from '../contract/errors.ts'
+import { sharedMessages } from '../shared/messages.ts'
 import { safePayload } from './safe-payload.ts'
 import type { Call, CallerScope, CallTable } from './call-table.ts'
 
@@ -42,11 +41,11 @@ export async function dispatch(
       return {
         ok: false,
         code: failure.code,
-        message: safePayload(failure.message),
+        message: safePayload(failure.text),
         ...(failure.about === undefined ? {} : { about: failure.about }),
       }
     log(`${call} failed: ${withoutSecrets(traceOf(failure), arg)}`)
-    return { ok: false, code: 'INTERNAL', message: 'something went wrong inside Slotscope; see its log' }
+    return { ok: false, code: 'INTERNAL', message: sharedMessages.internal }
   }
 }
 

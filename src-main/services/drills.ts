@@ -3,8 +3,10 @@ import { Refusal } from '../contract/errors.ts'
 import type { Emit } from '../contract/session.ts'
 import type { Run, RunSettings } from '../drills/drill-data.ts'
 import type { Rehearsal, Theatre } from '../drills/rehearsal.ts'
+import { sandboxMessages } from '../sandbox/messages.ts'
 import { textOfBrowser } from '../shared/user-text.ts'
 import type { CallTable } from './call-table.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 import { readable } from './refusals.ts'
 import type { Sandboxes } from './sandbox.ts'
 
@@ -27,7 +29,7 @@ export class Rehearsals {
           nodes.findLast(({ role }) => role === 'primary'),
         )
         const sandbox = sandboxes.find(sandboxId)
-        if (sandbox === undefined) throw new Refusal('REFUSED', 'stopped while starting')
+        if (sandbox === undefined) throw new Refusal('REFUSED', sandboxMessages.stoppedWhileStarting)
         return sandbox
       },
       close: async ({ sandboxId }) => (sandboxes.find(sandboxId) === undefined ? undefined : sandboxes.stop(sandboxId)),
@@ -56,7 +58,7 @@ export class Rehearsals {
   /** @throws Refusal NOT_FOUND */
   get(runId: string): Rehearsal {
     const rehearsal = this.#all.find((each) => each.runId === runId)
-    if (rehearsal === undefined) throw new Refusal('NOT_FOUND', 'there is no such run')
+    if (rehearsal === undefined) throw new Refusal('NOT_FOUND', serviceMessages.noSuchRun)
     return rehearsal
   }
 
@@ -65,7 +67,7 @@ export class Rehearsals {
   }
 
   #refuseWhileOneRuns(): void {
-    if (this.#all.at(-1)?.isOver === false) throw new Refusal('REFUSED', 'another drill or experiment is going on')
+    if (this.#all.at(-1)?.isOver === false) throw new Refusal('REFUSED', serviceMessages.drillUnderWay)
   }
 }
 

@@ -10,6 +10,7 @@ import { scenarioFor } from '../gossip/wanted-scenario.ts'
 import type { Sandbox } from '../sandbox/sandbox.ts'
 import type { CallTable } from './call-table.ts'
 import type { Connections } from './connections.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 import { readable } from './refusals.ts'
 import type { Sandboxes } from './sandbox.ts'
 
@@ -47,7 +48,7 @@ export class GossipWatches {
 
   watchOf(sessionId: string): Watch {
     const watch = this.#watches.get(sessionId)
-    if (watch === undefined) throw new Refusal('NOT_FOUND', 'no sandbox is being watched')
+    if (watch === undefined) throw new Refusal('NOT_FOUND', serviceMessages.noSandboxWatched)
     return watch
   }
 
@@ -69,11 +70,11 @@ export class GossipWatches {
     request: Request,
   ): Promise<PlaybackAnswers[Request['kind']]> {
     const player = this.#players.get(sessionId)
-    if (player === undefined) throw new Refusal('NOT_FOUND', 'no simulation is being played')
+    if (player === undefined) throw new Refusal('NOT_FOUND', serviceMessages.noSimulation)
     try {
       return await player.ask(request)
     } catch (failure) {
-      throw failure instanceof PlaybackEnded ? new Refusal('REFUSED', failure.message) : failure
+      throw failure instanceof PlaybackEnded ? new Refusal('REFUSED', failure.text) : failure
     }
   }
 

@@ -8,6 +8,7 @@ import type { Keyspace } from '../topology/connections/connections-data.ts'
 import { factsOfKeys } from '../keys/browse/key-facts.ts'
 import { KeySearch, type KeySearchOptions } from '../keys/browse/key-search.ts'
 import type { CallTable } from './call-table.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 import type { ServiceContext } from './service-context.ts'
 
 /** The one search of each page. It ends with its page or its connection. */
@@ -36,7 +37,7 @@ class Searches {
   /** @throws Refusal NOT_FOUND */
   get(sessionId: string, searchId: string): KeySearch {
     const known = this.#ofPage.get(sessionId)
-    if (known?.searchId !== searchId) throw new Refusal('NOT_FOUND', 'that search has ended')
+    if (known?.searchId !== searchId) throw new Refusal('NOT_FOUND', serviceMessages.searchEnded)
     return known.search
   }
 

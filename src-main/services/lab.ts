@@ -12,12 +12,15 @@ import { keysOfList } from '../lab/key-list.ts'
 import type { OutdatedClient } from '../lab/outdated-client.ts'
 import { MigrationRefusal, SlotMigration } from '../lab/slot-migration.ts'
 import { tagSkew } from '../lab/tag-skew.ts'
+import { errorText } from '../shared/error.ts'
+import { english } from '../shared/message.ts'
 import { keyFromTyped } from '../shared/quoting/typed-key.ts'
 import { textOfBrowser } from '../shared/user-text.ts'
 import { isStreamCommand } from '../terminal/conversation.ts'
 import type { CallTable } from './call-table.ts'
 import type { ConnectionEntry } from './connection-entry.ts'
 import type { Connections } from './connections.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 import { readable, refusing } from './refusals.ts'
 
 /** The lab's state for one connection. */
@@ -68,11 +71,7 @@ export class LabBenches {
   planMigration({ connectionId, slot, toNodeId }: ValidArgument<'lab.migration.plan'>): SlotMigration {
     const bench = this.of(connectionId)
     const { info, watch } = this.#connections.get(connectionId)
-    if (info.sandboxId === undefined)
-      throw new Refusal(
-        'REFUSED',
-        'the lab moves slots only in sandboxes; use `slotscope trib reshard` for other clusters',
-      )
+    if (info.sandboxId === undefined) throw new Refusal('REFUSED', serviceMessages.labNeedsSandbox)
     if (bench.migration?.isOpen !== true)
       bench.migration = planned(() => new SlotMigration(slot, toNodeId, bench.hands, () => watch.topology))
     return bench.migration
@@ -84,7 +83,7 @@ export class LabBenches {
   ): Promise<LabAnswers['lab.migration.step']> {
     this.#connections.getForChange(connectionId)
     const { migration } = this.of(connectionId)
-    if (migration === undefined) throw new Refusal('NOT_FOUND', 'no slot was chosen to be put on its way')
+    if (migration === undefined) throw new Refusal('NOT_FOUND', serviceMessages.noSlotChosen)
     const picture = await refusing(migration.take(step))
     this.#connections.expectChange(connectionId)
     return picture
@@ -138,9 +137,7 @@ async function closeBench(
   try {
     if (migration?.isOpen === true) await migration.take('undo')
   } catch (failure) {
-    log(
-      `connection ${connectionId} closed with a slot left open: ${failure instanceof Error ? failure.message : String(failure)}`,
-    )
+    log(`connection ${connectionId} closed with a slot left open: ${english(errorText(failure))}`)
   } finally {
     hands.close()
   }
@@ -149,13 +146,8 @@ async function closeBench(
 /** Splits a typed line as redis-cli does. @throws Refusal for what the lab's client can't send */
 function argumentsOf(line: string): string[] {
   const args = splitInlineArguments(bytesFromText(line))
-  if (args === undefined || args.length === 0)
-    throw new Refusal('BAD_REQUEST', 'that is no command line: its quotes do not match')
-  if (isStreamCommand(args))
-    throw new Refusal(
-      'REFUSED',
-      `${asciiUpper(args[0]!)} answers for ever, so this client could not send anything else; use a terminal`,
-    )
+  if (args === undefined || args.length === 0) throw new Refusal('BAD_REQUEST', serviceMessages.quotesUnmatched)
+  if (isStreamCommand(args)) throw new Refusal('REFUSED', serviceMessages.answersForEver(asciiUpper(args[0]!)))
   return args
 }
 
@@ -163,7 +155,7 @@ function planned(make: () => SlotMigration): SlotMigration {
   try {
     return make()
   } catch (failure) {
-    if (failure instanceof MigrationRefusal) throw new Refusal('REFUSED', failure.message)
+    if (failure instanceof MigrationRefusal) throw new Refusal('REFUSED', failure.text)
     throw failure
   }
 }

@@ -8,7 +8,9 @@ import { lineCsv } from '../metrics/listening/line-csv.ts'
 import { MonitorRun } from '../metrics/listening/monitor-run.ts'
 import { publish } from '../metrics/listening/publish.ts'
 import { MAX_SUBSCRIPTIONS, Subscriber } from '../metrics/listening/subscriber.ts'
+import { isCoded } from '../shared/message.ts'
 import type { CallerScope, CallTable } from './call-table.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 import type { ServiceContext } from './service-context.ts'
 
 type Calls<Area extends string> = CallTable<Extract<keyof ListeningAnswers, `${Area}.${string}`>>
@@ -43,10 +45,7 @@ function pubSubCalls(context: ServiceContext): Calls<'pubsub'> {
       // Refuses while no group is chosen.
       reachOf(where)
       if (!subscriberOf(where, caller).subscribe(kind, bytesFromExact(name)))
-        throw new Refusal(
-          'REFUSED',
-          `at most ${MAX_SUBSCRIPTIONS} subscriptions at a time; a pattern covers many channels`,
-        )
+        throw new Refusal('REFUSED', serviceMessages.tooManySubscriptions(MAX_SUBSCRIPTIONS))
       return null
     },
     'pubsub.unsubscribe': ({ kind, name, ...where }, caller) =>
@@ -60,10 +59,9 @@ function pubSubCalls(context: ServiceContext): Calls<'pubsub'> {
     'pubsub.channels': ({ pattern, ...where }) => activeChannels(reachOf(where), bytesFromExact(pattern)),
     'pubsub.publish': async ({ kind, name, message, ...where }) => {
       const reach = reachOf(where)
-      if (reach.isReadOnly)
-        throw new Refusal('READ_ONLY', 'a message reaches applications, so a read-only connection sends none')
+      if (reach.isReadOnly) throw new Refusal('READ_ONLY', serviceMessages.publishReadOnly)
       const outcome = await publish(reach, kind, bytesFromExact(name), bytesFromExact(message))
-      if (typeof outcome === 'string') throw new Refusal('REFUSED', outcome)
+      if (typeof outcome === 'string' || isCoded(outcome)) throw new Refusal('REFUSED', outcome)
       return outcome
     },
   }
@@ -79,7 +77,7 @@ function monitorCalls(context: ServiceContext): Calls<'monitor'> {
       const { reach } = connections.get(connectionId)
       const wanted = new Set(nodeIds)
       const nodes = reach.nodes.filter(({ nodeId }) => wanted.has(nodeId))
-      if (nodes.length < wanted.size) throw new Refusal('NOT_FOUND', 'one of the chosen nodes is no longer there')
+      if (nodes.length < wanted.size) throw new Refusal('NOT_FOUND', serviceMessages.nodeGone)
       const run = runs.set(
         connectionId,
         caller,
@@ -95,7 +93,7 @@ function monitorCalls(context: ServiceContext): Calls<'monitor'> {
     'monitor.clear': ({ connectionId }, caller) => runs.get(connectionId, caller)?.ring.clear() ?? null,
     'monitor.export': async ({ connectionId, table, filter }, caller) => {
       const run = runs.get(connectionId, caller)
-      if (run === undefined) throw new Refusal('NOT_FOUND', 'MONITOR has not run yet')
+      if (run === undefined) throw new Refusal('NOT_FOUND', serviceMessages.monitorNotRun)
       return { text: await run.csv(table, filter) }
     },
   }

@@ -10,6 +10,7 @@ import { exampleKeys, type KeySet, keySetOf, MAX_KEYS } from '../lab/partition/k
 import { scanKeys } from '../lab/partition/scan-keys.ts'
 import type { CallTable } from './call-table.ts'
 import type { Connections } from './connections.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 import { readable, refusing } from './refusals.ts'
 
 /** Calls of the partitioning lab. @param keySets the keys that each page has chosen, by session id */
@@ -23,7 +24,7 @@ export function partitionCalls(
       if (keys.length === 0)
         throw new Refusal(
           'REFUSED',
-          source.from === 'cluster' ? 'this cluster has no keys' : 'there are no keys in this text',
+          source.from === 'cluster' ? serviceMessages.clusterHasNoKeys : serviceMessages.textHasNoKeys,
         )
       keySets.set(sessionId, keySetOf(keys))
       return { keyCount: keySets.get(sessionId)!.keys.length, isSample }

@@ -11,6 +11,7 @@ import { textOfBrowser } from '../shared/user-text.ts'
 import type { CallTable } from './call-table.ts'
 import { hasSecrets, profileOf, secretsOf } from './connection-draft.ts'
 import type { Connections } from './connections.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 import { readable } from './refusals.ts'
 
 /** The saved connections, each with the place where its secrets are kept. */
@@ -32,7 +33,7 @@ export class Profiles {
   /** The saved connection with this id. @throws Refusal NOT_FOUND */
   get(profileId: string): SavedProfile {
     const profile = this.#store.get(profileId)
-    if (profile === undefined) throw new Refusal('NOT_FOUND', 'there is no such saved connection')
+    if (profile === undefined) throw new Refusal('NOT_FOUND', serviceMessages.noSuchProfile)
     return profile
   }
 

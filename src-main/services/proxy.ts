@@ -6,6 +6,7 @@ import type { ListenTls } from '../proxy/listener.ts'
 import type { ClusterProxy } from '../proxy/proxy.ts'
 import type { CallTable } from './call-table.ts'
 import type { Connections } from './connections.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 import { readable, refusing } from './refusals.ts'
 
 type Start = ValidArgument<'proxy.start'>
@@ -30,7 +31,7 @@ export class Proxies {
   async start(start: Start): Promise<ProxyState> {
     const { connectionId, mode, tls } = start
     if (this.#kept.get(connectionId)?.isRunning === true || this.#starting.has(connectionId))
-      throw new Refusal('REFUSED', 'this connection has a proxy already')
+      throw new Refusal('REFUSED', serviceMessages.hasProxy)
     this.#starting.add(connectionId)
     const proxy = await this.#open(start).finally(() => this.#starting.delete(connectionId))
     if (!this.#connections.list.some((each) => each.connectionId === connectionId)) proxy.close()
@@ -71,7 +72,7 @@ export class Proxies {
 
   #of(connectionId: string): Kept {
     const kept = this.#kept.get(connectionId)
-    if (kept === undefined) throw new Refusal('NOT_FOUND', 'this connection has no proxy')
+    if (kept === undefined) throw new Refusal('NOT_FOUND', serviceMessages.noProxy)
     return kept
   }
 

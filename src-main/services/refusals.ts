@@ -4,6 +4,7 @@ import { ConnectFailure, type ConnectFailureReason } from '../client/connect-fai
 import { MigrationRefusal } from '../lab/slot-migration.ts'
 import { ProxyRefusal } from '../proxy/listener.ts'
 import { SandboxRefusal, type SandboxRefusalCode } from '../sandbox/refusal.ts'
+import { errorText } from '../shared/error.ts'
 import { TribRefusal, type TribRefusalCode } from '../trib/api.ts'
 
 /* Maps the errors of the modules below to the contract's error codes. */
@@ -88,13 +89,13 @@ export async function refusing<T>(
     return await step
   } catch (failure) {
     if (failure instanceof SandboxRefusal)
-      throw new Refusal(OF_SANDBOX[failure.code], failure.message, FIELDS[failure.code])
-    if (failure instanceof ConnectFailure) throw new Refusal(OF_CONNECT[failure.reason], failure.message)
+      throw new Refusal(OF_SANDBOX[failure.code], failure.text, FIELDS[failure.code])
+    if (failure instanceof ConnectFailure) throw new Refusal(OF_CONNECT[failure.reason], failure.text)
     if (failure instanceof ProxyRefusal)
-      throw new Refusal('REFUSED', failure.message, failure.reason === 'port-in-use' ? 'port' : undefined)
+      throw new Refusal('REFUSED', failure.text, failure.reason === 'port-in-use' ? 'port' : undefined)
     if (failure instanceof MigrationRefusal || failure instanceof DeployRefusal)
-      throw new Refusal('REFUSED', failure.message)
-    if (failure instanceof TribRefusal) throw new Refusal(OF_TRIB[failure.code], failure.message, fieldOf(failure))
+      throw new Refusal('REFUSED', failure.text)
+    if (failure instanceof TribRefusal) throw new Refusal(OF_TRIB[failure.code], failure.text, fieldOf(failure))
     throw failure
   }
 }
@@ -104,6 +105,6 @@ export function readable<T>(read: () => T): T {
   try {
     return read()
   } catch (failure) {
-    throw new Refusal('BAD_REQUEST', failure instanceof Error ? failure.message : String(failure))
+    throw new Refusal('BAD_REQUEST', errorText(failure))
   }
 }

@@ -1,3 +1,5 @@
+import { isCoded } from '../shared/message.ts'
+
 /**
  * Characters that are invisible or change how the text around them is read: C0 except tab and line ends, DEL, C1, bidirectional
  * controls ("Trojan Source", CVE-2021-42574), zero-width characters and tag characters.
@@ -44,5 +46,8 @@ function madeList(list: readonly unknown[], hidden: RegExp): readonly unknown[] 
 function madeObject(object: object, hidden: RegExp): object {
   const entries = Object.entries(object)
   const results = entries.map(([name, value]): [string, unknown] => [name, made(value, hidden)])
-  return results.some(([, result], i) => result !== entries[i]![1]) ? Object.fromEntries(results) : object
+  // A message is always copied: the copy keeps its code in JSON.
+  return isCoded(object) || results.some(([, result], i) => result !== entries[i]![1])
+    ? Object.fromEntries(results)
+    : object
 }

@@ -7,10 +7,12 @@ import { accessIn, OPEN_ACCESS, ownCredentials } from '../sandbox/access/access.
 import { tlsFilesIn } from '../sandbox/access/tls-files.ts'
 import { controlSandbox } from '../sandbox/control.ts'
 import { listSandboxes, removeKept } from '../sandbox/data-folder.ts'
+import { sandboxMessages } from '../sandbox/messages.ts'
 import type { SandboxOptions } from '../sandbox/options.ts'
 import { Sandbox } from '../sandbox/sandbox.ts'
 import type { CallTable } from './call-table.ts'
 import type { Connections } from './connections.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 import { otherSandboxes, type OtherSandbox } from './other-sandboxes.ts'
 import { refusing } from './refusals.ts'
 
@@ -96,7 +98,7 @@ export class Sandboxes {
   async connect(sandboxId: string): Promise<ConnectionInfo> {
     const { info } = otherOf(sandboxId)
     const connection = info.status === 'ready' ? await this.#connectTo(info) : undefined
-    if (connection === undefined) throw new Refusal('REFUSED', `the sandbox is ${info.status}`)
+    if (connection === undefined) throw new Refusal('REFUSED', sandboxMessages.notRunning(info.status))
     this.#changed()
     return connection
   }
@@ -242,7 +244,7 @@ export function sandboxCalls(
 /** A sandbox of this user that another process runs, or that is stopped. @throws Refusal NOT_FOUND */
 function otherOf(sandboxId: string): OtherSandbox {
   const other = otherSandboxes().find(({ info }) => info.sandboxId === sandboxId)
-  if (other === undefined) throw new Refusal('NOT_FOUND', 'there is no such sandbox')
+  if (other === undefined) throw new Refusal('NOT_FOUND', serviceMessages.noSuchSandbox)
   return other
 }
 

@@ -4,6 +4,7 @@ import type { Keyspace } from '../topology/connections/connections-data.ts'
 import { sizeCsv } from '../keys/sizes/size-csv.ts'
 import { SizeSurvey } from '../keys/sizes/size-survey.ts'
 import type { CallTable } from './call-table.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 import type { ServiceContext } from './service-context.ts'
 
 interface Asked {
@@ -44,7 +45,7 @@ export function sizeCalls({ connections, log, onPageClosed }: ServiceContext): C
     'sizes.report': (asked) => surveyOf(asked)?.report ?? null,
     'sizes.export': ({ table, ...asked }) => {
       const survey = surveyOf(asked)
-      if (survey === undefined) throw new Refusal('NOT_FOUND', 'no keys have been measured yet')
+      if (survey === undefined) throw new Refusal('NOT_FOUND', serviceMessages.nothingMeasured)
       return { text: sizeCsv(survey.report, table) }
     },
   }

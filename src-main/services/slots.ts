@@ -4,6 +4,7 @@ import { keysOfSlot } from '../topology/slots/slot-keys.ts'
 import { SlotSurvey } from '../topology/slots/slot-survey.ts'
 import type { CallTable } from './call-table.ts'
 import type { Connections } from './connections.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 
 const DEFAULT_KEYS = 50
 
@@ -30,7 +31,7 @@ export function slotLoadCalls(connections: Connections): CallTable<'slots.load' 
     'slots.load': ({ connectionId, metric, knownVersion }) => surveyOf(connectionId).survey.look(metric, knownVersion),
     'slots.keys': async ({ connectionId, slot, limit = DEFAULT_KEYS }) => {
       const { topology } = connections.get(connectionId).watch
-      if (topology === undefined) throw new Refusal('REFUSED', 'the first picture is still being taken')
+      if (topology === undefined) throw new Refusal('REFUSED', serviceMessages.noSnapshotYet)
       return keysOfSlot(surveyOf(connectionId).asker, topology, slot, limit)
     },
   }

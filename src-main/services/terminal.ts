@@ -11,11 +11,13 @@ import type { TerminalLink } from '../terminal/terminal-link.ts'
 import type { TerminalWords } from '../terminal/terminal-words.ts'
 import type { TribRunner } from '../terminal/trib-dialog.ts'
 import type { NodeAccess } from '../client/target.ts'
+import type { Message } from '../shared/message.ts'
 import type { CallerScope, CallTable } from './call-table.ts'
 import type { ConnectionEntry } from './connection-entry.ts'
 import type { Connections } from './connections.ts'
 import { refusing } from './refusals.ts'
 import { CHINESE } from '../terminal/words-zh.ts'
+import { serviceMessages } from '../contract/service-messages.ts'
 
 /** What the shell provides for terminals. */
 export interface TerminalMeans {
@@ -31,7 +33,7 @@ interface Entry {
   readonly sessionId: string
   readonly session: TerminalSession
   /** Removes the entry and closes its session. With a `reason`, the page is told. */
-  readonly end: (reason?: string) => void
+  readonly end: (reason?: Message) => void
 }
 
 const MAX_TERMINALS = 64
@@ -65,17 +67,17 @@ export class Terminals {
     { sessionId, emit }: CallerScope,
   ): Promise<string> {
     if (this.#entries.size >= MAX_TERMINALS)
-      throw new Refusal('REFUSED', `${MAX_TERMINALS} terminals are open already; close one first`)
+      throw new Refusal('REFUSED', serviceMessages.tooManyTerminals(MAX_TERMINALS))
     const connection = this.#connections.get(connectionId)
     const link = await refusing(Promise.resolve().then(() => linkOf(connection, node, follows, language)))
     const terminalId = randomUUID()
-    const end = (reason?: string): void => {
+    const end = (reason?: Message): void => {
       if (!this.#entries.delete(terminalId)) return
       forget()
       session.close()
       if (reason !== undefined) emit('terminal.closed', { terminalId, reason })
     }
-    const forget = connection.onClosed(() => end('the connection was closed'))
+    const forget = connection.onClosed(() => end(serviceMessages.terminalConnectionClosed))
     const session = new TerminalSession({
       link,
       db: link instanceof ClusterLink && connection.isSentinelAt(link.address) ? 0 : (db ?? connection.info.db),
@@ -88,7 +90,7 @@ export class Terminals {
       onState: (state) => emit('terminal.state', { terminalId, state }),
       onAnswers: (answers) => emit('terminal.answers', { terminalId, answers }),
       output: (data) => emit('terminal.output', { terminalId, data }),
-      onClose: () => end('quit'),
+      onClose: () => end(serviceMessages.quit),
     })
     this.#entries.set(terminalId, { sessionId, session, end })
     return terminalId
@@ -97,7 +99,7 @@ export class Terminals {
   /** A page cannot use another page's terminals. @throws Refusal NOT_FOUND */
   get(terminalId: string, sessionId: string): Entry {
     const entry = this.#entries.get(terminalId)
-    if (entry?.sessionId !== sessionId) throw new Refusal('NOT_FOUND', 'there is no such terminal')
+    if (entry?.sessionId !== sessionId) throw new Refusal('NOT_FOUND', serviceMessages.noSuchTerminal)
     return entry
   }
 
@@ -112,7 +114,7 @@ export class Terminals {
   }
 
   closeAll(): void {
-    for (const entry of [...this.#entries.values()]) entry.end('Slotscope is stopping')
+    for (const entry of [...this.#entries.values()]) entry.end(serviceMessages.stopping)
   }
 
   /** Refreshes the topology more often while an operation changes the cluster. */

@@ -31,7 +31,7 @@ export function valueCalls({ connections }: ServiceContext): CallTable<keyof Val
     } catch (failure) {
       // The page takes UNREACHABLE and TIMEOUT to mean that its own call was lost, so that an edit may have run.
       throw failure instanceof ValueRefusal || failure instanceof ConnectFailure
-        ? new Refusal('REFUSED', failure.message)
+        ? new Refusal('REFUSED', failure.text)
         : failure
     }
   }

@@ -1,11 +1,13 @@
+import { AppError } from './error.ts'
+import { sharedMessages } from './messages.ts'
+
 /* Reads text files from users. Editors and spreadsheets save them as UTF-8, as UTF-16 or in some unknown code page. */
 
 /** A text that cannot be decoded. The message says why and what to do. */
-export class UnreadableText extends Error {
+export class UnreadableText extends AppError {
   override readonly name = 'UnreadableText'
 }
 
-const WAY_OUT = 'Save it as UTF-8 (spreadsheets call that "CSV UTF-8") and open it again.'
 /** Share of ASCII characters that marks UTF-16, where each has a zero byte. Any list has some, if only line ends, separators or braces. */
 const MIN_SHARE_OF_ZEROS = 0.05
 
@@ -19,8 +21,8 @@ export function textOfFile(bytes: Uint8Array): string {
   } catch {
     throw new UnreadableText(
       order === undefined
-        ? `This file is not in UTF-8, and its encoding is unknown. ${WAY_OUT}`
-        : `This file is in UTF-16, but damaged. ${WAY_OUT}`,
+        ? sharedMessages.unknownEncoding(sharedMessages.saveAsUtf8)
+        : sharedMessages.damagedUtf16(sharedMessages.saveAsUtf8),
     )
   }
 }
@@ -38,9 +40,7 @@ export function textOfBrowser(read: string): string {
   const order = orderByZeros(bytes)
   const isWhole = !text.includes('\ufffd', isMarked && order !== undefined ? 2 : 0)
   if (isWhole) return order === undefined ? text : textOfFile(bytes)
-  throw new UnreadableText(
-    `This text is not in UTF-8${order === undefined ? '' : ' but in UTF-16'}, and some of its characters are lost. ${WAY_OUT}`,
-  )
+  throw new UnreadableText(sharedMessages.charactersLost(order, sharedMessages.saveAsUtf8))
 }
 
 /**

@@ -5,9 +5,10 @@ import type { RespValue } from '../resp/reply-value.ts'
 import { sameAddress, type NodeAddress } from '../shared/address.ts'
 import type { ClientAccess, ClusterClient, TracedReply } from '../client/router/cluster-client.ts'
 import type { Credentials } from '../client/credentials.ts'
+import { clientMessages } from '../client/messages.ts'
 import type { CommandTrace } from '../client/router/hop-trace.ts'
-import { READ_ONLY_NOW } from '../client/node-connection.ts'
 import { type Request, SlotPipeline } from '../client/router/slot-pipeline.ts'
+import { hasCode } from '../shared/message.ts'
 import { LineConnection, streamOver } from './line-connection.ts'
 import type { FollowedRedirect, OpenedLink, TerminalLink } from './terminal-link.ts'
 import { ENGLISH, type TerminalWords } from './terminal-words.ts'
@@ -144,7 +145,7 @@ export class ClusterLink implements TerminalLink {
   onLost(listener: () => void): void {
     this.line.onLost((failure) => {
       // The connection closed only because it became read-only. A new one, which obeys the guard, silently takes its place.
-      if (failure.detail === READ_ONLY_NOW) void this.replaceConnection(listener)
+      if (hasCode(failure.detail, clientMessages.readOnlyNow)) void this.replaceConnection(listener)
       else listener()
     })
   }

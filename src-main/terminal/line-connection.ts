@@ -4,6 +4,7 @@ import { requestBytes } from '../resp/request-bytes.ts'
 import { ConnectFailure } from '../client/connect-failure.ts'
 import type { NodeConnection } from '../client/node-connection.ts'
 import type { Request } from '../client/router/slot-pipeline.ts'
+import { english } from '../shared/message.ts'
 
 /** The current connection of a terminal's link, and the listeners that stay when it is replaced. */
 export class LineConnection {
@@ -79,7 +80,7 @@ export function streamOver(
   onReply: (reply: RespValue) => boolean,
   onLost: (detail: string) => void,
 ): void {
-  connection.onClosed((failure) => onLost(failure.detail))
+  connection.onClosed((failure) => onLost(english(failure.detail)))
   connection.startStream(args, (reply) => {
     if (!onReply(reply)) connection.endStream()
   })

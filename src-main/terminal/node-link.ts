@@ -4,6 +4,7 @@ import type { Bytes } from '../shared/bytes.ts'
 import type { RespValue } from '../resp/reply-value.ts'
 import type { ClientAccess } from '../client/router/cluster-client.ts'
 import { authCommand, type Credentials } from '../client/credentials.ts'
+import { clientMessages } from '../client/messages.ts'
 import type { NodeAddress } from '../shared/address.ts'
 import { NodeConnection } from '../client/node-connection.ts'
 import type { Request } from '../client/router/slot-pipeline.ts'
@@ -139,7 +140,7 @@ export class NodeLink implements TerminalLink {
   }
 
   private closed(): ConnectFailure {
-    return new ConnectFailure('lost', this.address, 'Connection closed')
+    return new ConnectFailure('lost', this.address, clientMessages.closed)
   }
 
   /** Sends AUTH, SELECT and HELLO, in redis-cli's order. Stops at the first refusal, but keeps the connection (cliConnect). */

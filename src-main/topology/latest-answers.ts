@@ -1,6 +1,7 @@
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import { ConnectFailure, failureOfError } from '../client/connect-failure.ts'
 import { withTimeout } from '../shared/timeout.ts'
+import { topologyMessages } from './messages.ts'
 
 /** What a server said last, or why it did not. */
 export type LatestAnswer<T> =
@@ -29,7 +30,7 @@ export class LatestAnswers<T> {
     return (
       this.#answers.get(key) ?? {
         report: undefined,
-        failure: new ConnectFailure('timeout', address, `no answer within ${ANSWER_WITHIN_MS} ms`),
+        failure: new ConnectFailure('timeout', address, topologyMessages.noAnswer(ANSWER_WITHIN_MS)),
       }
     )
   }

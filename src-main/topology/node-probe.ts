@@ -1,6 +1,7 @@
 import { parseClusterNodes, type ClusterNodeLine } from '../client/replies/nodes.ts'
 import { parseInfoFields, databaseSizesIn } from '../client/replies/info.ts'
 import { ConnectFailure, failureOfReply } from '../client/connect-failure.ts'
+import { clientMessages } from '../client/messages.ts'
 import type { NodeAddress } from '../shared/address.ts'
 import type { ReplicationFacts } from './replication/replication-data.ts'
 import { replicationFactsIn } from './replication/replication-info.ts'
@@ -37,7 +38,7 @@ export function probeOf(nodeId: string, probe: NodeProbe, address: NodeAddress):
   const found = probe.myself?.nodeId
   if (found === undefined || found === nodeId) return probe
   return failedProbe(
-    new ConnectFailure('wrong-node', address, `expected ${nodeId.slice(0, 8)}…, found ${found.slice(0, 8)}…`),
+    new ConnectFailure('wrong-node', address, clientMessages.otherNodeId(nodeId.slice(0, 8), found.slice(0, 8))),
   )
 }
 

@@ -1,3 +1,4 @@
+import type { Message } from '../shared/message.ts'
 import type { SlotRange } from '../shared/slots.ts'
 
 /* What nodes believe about each other. Plain data: it goes to the renderer as it is. */
@@ -39,5 +40,5 @@ export interface NodeViewsSnapshot {
   /** Number of groups beyond those that are shown. */
   readonly hiddenGroupCount: number
   /** Nodes whose view is unknown, with the reason if that is known. */
-  readonly silent: readonly { readonly nodeId: string; readonly reason: string | undefined }[]
+  readonly silent: readonly { readonly nodeId: string; readonly reason: Message | undefined }[]
 }

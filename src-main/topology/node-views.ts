@@ -1,6 +1,7 @@
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import { countSlots } from '../shared/slots.ts'
 import type { ClusterNodeLine } from '../client/replies/nodes.ts'
+import { mapMessage, type Message } from '../shared/message.ts'
 import { visibleText } from '../shared/quoting/display-text.ts'
 import type { Belief, NodeViewsSnapshot, ViewGroup } from './node-views-data.ts'
 
@@ -26,7 +27,7 @@ interface View {
  */
 export class NodeViews {
   readonly #views = new Map<string, View>()
-  readonly #silences = new Map<string, string>()
+  readonly #silences = new Map<string, Message>()
   readonly #subjectNumbers = new Map<string, number>()
   readonly #beliefNumbers = new Map<string, number>()
   readonly #beliefs: Belief[] = []
@@ -50,9 +51,9 @@ export class NodeViews {
   }
 
   /** Drops the view of a node that does not answer, and notes the reason. */
-  silence(viewerId: string, reason: string): void {
+  silence(viewerId: string, reason: Message): void {
     this.#views.delete(viewerId)
-    this.#silences.set(viewerId, visibleText(reason))
+    this.#silences.set(viewerId, mapMessage(reason, visibleText))
   }
 
   /** When a node's view was last read, in Unix ms; 0 if it has none. */

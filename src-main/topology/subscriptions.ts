@@ -6,7 +6,7 @@ import type { NodePool } from '../client/node-pool.ts'
 import { replyBytes, replyItems } from '../resp/reply-value.ts'
 import { textFromBytes } from '../shared/text.ts'
 
-export interface Message {
+export interface PublishedMessage {
   /** The server that sent it. */
   readonly from: NodeAddress
   readonly channel: string
@@ -17,11 +17,11 @@ export interface Message {
 export class Subscriptions {
   readonly #source: NodePool
   readonly #pattern: string
-  readonly #onMessage: (message: Message) => void
+  readonly #onMessage: (message: PublishedMessage) => void
   readonly #connections = new ConnectionPool<NodeConnection>()
   #isClosed = false
 
-  constructor(source: NodePool, pattern: string, onMessage: (message: Message) => void) {
+  constructor(source: NodePool, pattern: string, onMessage: (message: PublishedMessage) => void) {
     this.#source = source
     this.#pattern = pattern
     this.#onMessage = onMessage

@@ -1,4 +1,5 @@
 import type { NodeTrouble } from '../client/node-trouble.ts'
+import type { Message } from '../shared/message.ts'
 import type { SlotRange } from '../shared/slots.ts'
 import type { Resync } from './replication/replication-data.ts'
 import type { SentinelEvent } from './sentinel/sentinel-data.ts'
@@ -47,7 +48,7 @@ export type TopologyChange =
       readonly node: NodeName
       readonly before: TopologyNode['health']
       readonly after: TopologyNode['health']
-      readonly reason: string | undefined
+      readonly reason: Message | undefined
       readonly trouble?: NodeTrouble | undefined
     }
   | { readonly kind: 'epoch'; readonly node: NodeName; readonly before: string; readonly after: string }

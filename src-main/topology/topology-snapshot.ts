@@ -4,6 +4,7 @@ import { type ConnectFailure, failureOfDoubt } from '../client/connect-failure.t
 import { visibleText } from '../shared/quoting/display-text.ts'
 import { failedProbe, type NodeProbe } from './node-probe.ts'
 import { TOLD, type ToldTrouble, type ServerDoubt } from '../client/node-trouble.ts'
+import { mapMessage } from '../shared/message.ts'
 import type { ReplicationFacts } from './replication/replication-data.ts'
 import { resyncOf } from './replication/resync.ts'
 import type { SentinelGroup } from './sentinel/sentinel-data.ts'
@@ -127,11 +128,11 @@ function told(health: TopologyNode['health'], kind: ToldTrouble): Health {
   return { health, reason: TOLD[kind], trouble: { kind, at: '', detail: '' } }
 }
 
-function seen(health: TopologyNode['health'], { reason, address, detail, message }: ConnectFailure): Health {
+function seen(health: TopologyNode['health'], { reason, address, detail, text }: ConnectFailure): Health {
   return {
     health,
-    reason: visibleText(message),
-    trouble: { kind: reason, at: visibleText(formatAddress(address)), detail: visibleText(detail) },
+    reason: mapMessage(text, visibleText),
+    trouble: { kind: reason, at: visibleText(formatAddress(address)), detail: mapMessage(detail, visibleText) },
   }
 }
 

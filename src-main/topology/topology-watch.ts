@@ -7,6 +7,7 @@ import type { NetworkPath } from '../client/transport/network-path.ts'
 import { firstToAnswer } from '../client/transport/seeds.ts'
 import { ConnectFailure, failureOfError, failureOfReply } from '../client/connect-failure.ts'
 import type { Credentials } from '../client/credentials.ts'
+import { clientMessages } from '../client/messages.ts'
 import { barredAmong, failedProbe, probeNode, probeOf, type NodeProbe } from './node-probe.ts'
 import type { Whereabouts } from './moved-nodes.ts'
 import { EndpointWatch } from './endpoint-watch.ts'
@@ -24,6 +25,7 @@ import type { NodeConnection } from '../client/node-connection.ts'
 import { NodePool } from '../client/node-pool.ts'
 import { pathOf, type Target } from '../client/target.ts'
 import { askHello, askText } from './ask.ts'
+import { topologyMessages } from './messages.ts'
 
 export interface TopologyWatchOptions extends Target {
   /** Called with each topology that differs from the previous one. */
@@ -234,7 +236,7 @@ export class TopologyWatch {
     // If one round is not enough to probe all nodes, the first topology comes without any probes, to be quick.
     if (this.snapshot !== undefined || view.lines.length <= PROBES_PER_ROUND) await this.probeAll(view)
     else this.busyUntilMs = Date.now() + BUSY_AFTER_CHANGE_MS
-    if (this.stopped) throw new ConnectFailure('lost', view.viewOf, 'Connection closed')
+    if (this.stopped) throw new ConnectFailure('lost', view.viewOf, clientMessages.closed)
     const disputedCount = this.nodeViews.lastingDisputeCount(
       view.lines.map(({ nodeId }) => nodeId),
       Date.now(),
@@ -271,7 +273,7 @@ export class TopologyWatch {
       const view = await this.readViewOfAny(address)
       if (!this.hasLeft(view) && !this.isOfOtherCluster(view)) return view
       lone ??= view
-      throw new ConnectFailure('refused', address, 'it has left the cluster')
+      throw new ConnectFailure('refused', address, topologyMessages.leftCluster)
     }).catch((failure: unknown) => {
       if (lone === undefined) throw failure
       return lone
@@ -410,7 +412,7 @@ export class TopologyWatch {
     } catch (error) {
       const failure = failureOfError(error, address)
       this.probes.set(nodeId, failedProbe(failure))
-      this.nodeViews.silence(nodeId, failure.message)
+      this.nodeViews.silence(nodeId, failure.text)
     } finally {
       this.probing.delete(nodeId)
     }

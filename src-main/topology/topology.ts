@@ -1,4 +1,5 @@
 import type { NodeTrouble, ServerDoubt } from '../client/node-trouble.ts'
+import type { Message } from '../shared/message.ts'
 import type { SlotRange } from '../shared/slots.ts'
 import type { ReplicationFacts } from './replication/replication-data.ts'
 import type { SentinelGroup } from './sentinel/sentinel-data.ts'
@@ -62,10 +63,10 @@ export interface TopologyNode {
   /** ok: it answers and is not suspected. pfail, fail, handshake, noaddr: from gossip. unreachable: we cannot reach it. unknown: not asked. */
   readonly health: 'ok' | 'pfail' | 'fail' | 'handshake' | 'noaddr' | 'unreachable' | 'unknown'
   /** Why it is not ok, in English; undefined if unknown. */
-  readonly reason: string | undefined
+  readonly reason: Message | undefined
   /** Whether it answered when we last asked; undefined if never asked. */
   readonly answers?: boolean | undefined
-  /** The reason as data, for other languages. */
+  /** The reason as data. */
   readonly trouble?: NodeTrouble | undefined
   readonly linkState: 'connected' | 'disconnected'
   readonly configEpoch: string

@@ -4,6 +4,7 @@ import { keySlot } from '../shared/key-slot.ts'
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import { argumentText } from '../client/commands/command-text.ts'
 import type { CommandTrace, Hop } from '../client/router/hop-trace.ts'
+import { english } from '../shared/message.ts'
 import { plural } from '../shared/plural.ts'
 import { keyFromTyped } from '../shared/quoting/typed-key.ts'
 
@@ -58,7 +59,9 @@ function replyText(hop: Hop): string {
   if (reply.kind === 'reply') return reply.summary
   if (reply.kind === 'moved' || reply.kind === 'ask')
     return `${asciiUpper(reply.kind)} ${reply.slot} ${formatAddress(reply.to)}`
-  return reply.kind === 'unreachable' ? `no answer: ${printable(reply.message)}` : `(error) ${printable(reply.message)}`
+  return reply.kind === 'unreachable'
+    ? `no answer: ${printable(english(reply.message))}`
+    : `(error) ${printable(english(reply.message))}`
 }
 
 function whyLine(hop: Hop): string | undefined {

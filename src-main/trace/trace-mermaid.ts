@@ -1,6 +1,7 @@
 import { asciiUpper } from '../shared/ascii.ts'
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import type { CommandTrace, Hop } from '../client/router/hop-trace.ts'
+import { english } from '../shared/message.ts'
 
 /**
  * Draws traces as one Mermaid sequence diagram. Participants are the client and every node asked. Each hop is a message and its reply.
@@ -59,7 +60,7 @@ function answerText({ reply }: Hop): string {
     case 'ask':
       return `${asciiUpper(reply.kind)} ${reply.slot} ${formatAddress(reply.to)}`
     default:
-      return reply.message
+      return english(reply.message)
   }
 }
 

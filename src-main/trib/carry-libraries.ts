@@ -1,8 +1,10 @@
 import type { Bytes } from '../shared/bytes.ts'
+import type { Message } from '../shared/message.ts'
 import { keepLibrariesAside } from './backup/keep-aside.ts'
 import type { ClusterView } from './cluster-view.ts'
 import type { TribListener } from './event.ts'
 import { listLibraries, loadLibrary, notIn, type Libraries } from './function-libraries.ts'
+import { backupMessages } from './messages/backup.ts'
 import type { OperationContext } from './operation/operation-context.ts'
 import { presentPrimary } from './operation/present-primary.ts'
 import type { TribNode } from './trib-node.ts'
@@ -33,7 +35,7 @@ interface LibraryPlan {
   /** What somebody else has loaded under the wanted names, with other code. */
   readonly rivals: readonly (readonly [name: Bytes, code: Bytes])[]
   /** Why a library cannot be loaded, by its name. */
-  readonly obstacles: Map<Bytes, string>
+  readonly obstacles: Map<Bytes, Message>
 }
 
 /** Also those without slots, which may get some later. @throws TribRefusal, ConnectFailure */
@@ -60,7 +62,7 @@ export async function announceLibraries(wanted: Libraries, view: ClusterView, ch
   if (replaced.length > 0)
     choices.onEvent({
       kind: 'warning',
-      text: `The cluster has other code for these function libraries. It is saved, and then replaced: ${replaced.join(', ')}`,
+      text: backupMessages.librariesReplaced(replaced.join(', ')),
     })
   warnOfObstacles(obstacles, choices.onEvent)
   return replaced
@@ -89,7 +91,7 @@ export async function carryLibraries(
     choices.onEvent({ kind: 'step', text: `Loading function library ${name}` })
     for (const { node, present } of lacking) {
       const refusal = await loadLibrary(node, code, present.has(name) ? ['REPLACE'] : [])
-      if (refusal !== undefined) obstacles.set(name, `${node.name} replied to FUNCTION LOAD: ${refusal}`)
+      if (refusal !== undefined) obstacles.set(name, backupMessages.libraryRefused(node.name, refusal))
     }
   }
   warnOfObstacles(obstacles, choices.onEvent)
@@ -103,11 +105,12 @@ async function planLibraries(
 ): Promise<LibraryPlan> {
   const holdings: Holding[] = []
   const rivals: [Bytes, Bytes][] = []
-  const obstacles = new Map<Bytes, string>()
+  const obstacles = new Map<Bytes, Message>()
   for (const node of primaries) {
     const present = await listLibraries(node)
     if ('refusal' in present) {
-      for (const name of wanted.keys()) obstacles.set(name, `${node.name} replied to FUNCTION LIST: ${present.refusal}`)
+      for (const name of wanted.keys())
+        obstacles.set(name, backupMessages.librariesNotListed(node.name, present.refusal))
       continue
     }
     holdings.push({ node, present })
@@ -115,7 +118,7 @@ async function planLibraries(
       const code = present.get(name)
       if (code === undefined || isOwn?.(name, code) === true) continue
       rivals.push([name, code])
-      if (!replace) obstacles.set(name, `${node.name} has other code under this name. --replace overwrites it.`)
+      if (!replace) obstacles.set(name, backupMessages.libraryNameTaken(node.name))
     }
   }
   return { holdings, rivals, obstacles }
@@ -124,10 +127,9 @@ async function planLibraries(
 function saveRivals(rivals: LibraryPlan['rivals'], { asideFolder, onEvent }: CarryChoices): void {
   if (rivals.length === 0 || asideFolder === undefined) return
   keepLibrariesAside(rivals, asideFolder)
-  onEvent({ kind: 'warning', text: `The function libraries that are replaced are saved in ${asideFolder}` })
+  onEvent({ kind: 'warning', text: backupMessages.replacedLibrariesSaved(asideFolder) })
 }
 
 function warnOfObstacles(obstacles: LibraryPlan['obstacles'], onEvent: TribListener): void {
-  for (const [name, why] of obstacles)
-    onEvent({ kind: 'warning', text: `Function library ${name} is left out: ${why}` })
+  for (const [name, why] of obstacles) onEvent({ kind: 'warning', text: backupMessages.libraryLeftOut(name, why) })
 }

@@ -1,5 +1,8 @@
 import { infoFields } from '../client/replies/info.ts'
 import { replyBytes } from '../resp/reply-value.ts'
+import type { Message } from '../shared/message.ts'
+import { importMessages } from './messages/import.ts'
+import { moveMessages } from './messages/move.ts'
 import { TribRefusal } from './refusal.ts'
 import type { TribNode } from './trib-node.ts'
 
@@ -41,7 +44,8 @@ export async function inEachDatabase(node: TribNode): Promise<TribNode[]> {
   if (!(await node.hasManyDatabases())) return [node]
   const others = (await databaseSizes(node)).filter(({ database }) => database !== node.database)
   for (const { database } of others)
-    if ((await node.accessTo(database)) === 'forbidden') throw unseenDatabase(node, `has keys in database ${database}`)
+    if ((await node.accessTo(database)) === 'forbidden')
+      throw unseenDatabase(node, moveMessages.hasKeysInDatabase(database))
   return [node, ...(await Promise.all(others.map(({ database }) => node.inDatabase(database))))]
 }
 
@@ -52,9 +56,7 @@ export async function inEachDatabase(node: TribNode): Promise<TribNode[]> {
 export async function refuseMissingDatabases(source: TribNode, target: TribNode): Promise<void> {
   for (const { database } of await inEachDatabase(source)) {
     if (database === 0 || (await target.hasDatabase(database))) continue
-    throw new TribRefusal('MOVE_FAILED', [
-      `[ERR] Node ${source.name} has keys in database ${database}, and node ${target.name} has no such database. Start it with more cluster-databases.`,
-    ])
+    throw new TribRefusal('MOVE_FAILED', [moveMessages.targetLacksDatabase(source.name, database, target.name)])
   }
 }
 
@@ -64,23 +66,19 @@ async function probedSizes(node: TribNode): Promise<DatabaseSize[]> {
   for (let database = 0; ; database++) {
     const access = database === 0 ? 'allowed' : await node.accessTo(database)
     if (access === 'forbidden' && (await node.hasManyDatabases()))
-      throw unseenDatabase(node, `may have keys in database ${database}`)
+      throw unseenDatabase(node, moveMessages.mayHaveKeysInDatabase(database))
     if (access !== 'allowed') return sizes
     const reply = await (await node.inDatabase(database)).send(['DBSIZE'])
     if (reply.type === 'error')
-      throw new TribRefusal('COMMAND_FAILED', [
-        `[ERR] Node ${node.name} does not say how many keys it has. It replied to DBSIZE: ${reply.message}`,
-      ])
+      throw new TribRefusal('COMMAND_FAILED', [moveMessages.sizeUnknown(node.name, reply.message)])
     const keyCount = Number(replyBytes(reply))
     if (keyCount > 0) sizes.push({ database, keyCount })
   }
 }
 
 /** A node deletes the keys of a slot that it gives away in all its databases, also in those that we can't see. */
-function unseenDatabase(node: TribNode, what: string): TribRefusal {
-  return new TribRefusal('NO_AUTH', [
-    `[ERR] Node ${node.name} ${what}, which this user may not select. Give a user who may use all databases.`,
-  ])
+function unseenDatabase(node: TribNode, what: Message): TribRefusal {
+  return new TribRefusal('NO_AUTH', [moveMessages.databaseForbidden(node.name, what)])
 }
 
 /**
@@ -88,7 +86,7 @@ function unseenDatabase(node: TribNode, what: string): TribRefusal {
  * @returns a warning if it does
  * @throws ConnectFailure
  */
-export async function limitToVisibleDatabase(node: TribNode): Promise<string | undefined> {
+export async function limitToVisibleDatabase(node: TribNode): Promise<Message | undefined> {
   if (
     !(await node.hasManyDatabases()) ||
     (await node.accessTo(1)) !== 'forbidden' ||
@@ -96,13 +94,10 @@ export async function limitToVisibleDatabase(node: TribNode): Promise<string | u
   )
     return undefined
   node.assumeOneDatabase()
-  return `This user may not select other databases at ${node.name}. If they have keys, those are left out.`
+  return moveMessages.databasesLeftOut(node.name)
 }
 
 /** An import writes to database 0, which must not surprise a user who has chosen another. @throws TribRefusal */
 export function refuseImportInto(database: number): void {
-  if (database !== 0)
-    throw new TribRefusal('BAD_ARGUMENT', [
-      `[ERR] This import writes to database 0, but database ${database} is chosen. Choose database 0, or copy the keys with Keys › Bulk work.`,
-    ])
+  if (database !== 0) throw new TribRefusal('BAD_ARGUMENT', [importMessages.onlyDatabaseZero(database)])
 }

@@ -1,4 +1,5 @@
 import type { Bytes } from '../shared/bytes.ts'
+import type { Message } from '../shared/message.ts'
 import type { SlotRange } from '../shared/slots.ts'
 import type { Step } from './plan/step.ts'
 
@@ -17,9 +18,9 @@ export interface Finding {
   readonly code: FindingCode
   readonly level: 'warning' | 'error'
   /** In redis-trib's own words, if it has any for this. */
-  readonly sentence: string
+  readonly sentence: Message
   /** Who, what, where; one line each. */
-  readonly details: readonly string[]
+  readonly details: readonly Message[]
 }
 
 /** One node, as the M: and S: blocks show it. */
@@ -104,12 +105,12 @@ export interface Verified {
 
 /** What happens while a subcommand runs, in order. `linesOf` in transcript/ turns it into redis-trib's lines. */
 export type TribEvent =
-  | { readonly kind: 'step'; readonly text: string }
-  | { readonly kind: 'note'; readonly text: string }
-  | { readonly kind: 'ok'; readonly text: string }
-  | { readonly kind: 'warning'; readonly text: string }
+  | { readonly kind: 'step'; readonly text: Message }
+  | { readonly kind: 'note'; readonly text: Message }
+  | { readonly kind: 'ok'; readonly text: Message }
+  | { readonly kind: 'warning'; readonly text: Message }
   /** Why something is repaired, and what may go wrong. Notes say the same in lines. */
-  | { readonly kind: 'repair'; readonly why: string; readonly risk: string }
+  | { readonly kind: 'repair'; readonly why: Message; readonly risk: Message }
   /** A node as it will be. */
   | ({ readonly kind: 'planned-node' } & NodeBlock)
   /** A node as it is. */
@@ -153,7 +154,7 @@ export type TribEvent =
       readonly slotCount: number
       readonly way: 'keys' | 'atomic'
       readonly command: string | undefined
-      readonly why: string
+      readonly why: Message
     }
   /** A server's own slot migration has changed its state. State and message are in the server's words. */
   | {
@@ -196,9 +197,9 @@ export type TribEvent =
       readonly step: Step
     }
   /** The user has to do this by hand, and the operation waits for it. */
-  | { readonly kind: 'request'; readonly text: string }
-  | { readonly kind: 'waiting'; readonly text: string; readonly elapsedMs: number }
+  | { readonly kind: 'request'; readonly text: Message }
+  | { readonly kind: 'waiting'; readonly text: Message; readonly elapsedMs: number }
   /** Waiting for gossip, before or after the steps. This is for people who watch and not for the record, because how long it takes is random. */
-  | { readonly kind: 'settling'; readonly text: string; readonly elapsedMs: number }
+  | { readonly kind: 'settling'; readonly text: Message; readonly elapsedMs: number }
 
 export type TribListener = (event: TribEvent) => void

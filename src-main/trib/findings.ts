@@ -6,6 +6,7 @@ import type { ClusterView, MissingNode } from './cluster-view.ts'
 import type { Finding } from './event.ts'
 import type { SlotFact } from './plan/fix/slot-fact.ts'
 import { plural } from '../shared/plural.ts'
+import { repairMessages } from './messages/repair.ts'
 
 /** Nodes that could not be asked, or that have failed according to gossip. */
 export function missingNodeFindings(view: ClusterView): Finding[] {
@@ -18,14 +19,14 @@ export function missingFinding({ line, failure, strangerId }: MissingNode): Find
     return {
       code: 'NODE_JOINING',
       level: 'warning',
-      sentence: `Node ${name} is still joining (handshake).`,
+      sentence: repairMessages.joining(name),
       details: [],
     }
   if (line.flags.has('fail'))
     return {
       code: 'NODE_FAILED',
       level: 'error',
-      sentence: `Node ${name} (${line.nodeId}) is marked as failed (FAIL).`,
+      sentence: repairMessages.failed(name, line.nodeId),
       details: [],
     }
   if (strangerId !== undefined) return strangerFinding(name, line.nodeId, strangerId)
@@ -33,14 +34,14 @@ export function missingFinding({ line, failure, strangerId }: MissingNode): Find
     return {
       code: 'NODE_UNREACHABLE',
       level: 'error',
-      sentence: `Node ${line.nodeId} has no known address.`,
+      sentence: repairMessages.noAddress(line.nodeId),
       details: [],
     }
   return {
     code: 'NODE_UNREACHABLE',
     level: 'error',
-    sentence: `Sorry, can't connect to node ${name}`,
-    details: [failure.message],
+    sentence: repairMessages.unreachable(name),
+    details: [failure.text],
   }
 }
 
@@ -52,7 +53,7 @@ function strangerFinding(name: string, nodeId: string, strangerId: string): Find
   return {
     code: 'NODE_UNREACHABLE',
     level: 'error',
-    sentence: `Node ${name} (${nodeId}) is no longer at its address.`,
+    sentence: repairMessages.leftAddress(name, nodeId),
     details,
   }
 }
@@ -62,7 +63,7 @@ export function agreementFinding(view: ClusterView): Finding | undefined {
   const details = disagreements(view.loaded.map(({ node, lines }) => ({ name: node.name, lines })))
   return details.length === 0
     ? undefined
-    : { code: 'CONFIG_DISAGREES', level: 'error', sentence: "Nodes don't agree about configuration!", details }
+    : { code: 'CONFIG_DISAGREES', level: 'error', sentence: repairMessages.disagreement, details }
 }
 
 /**
@@ -86,7 +87,7 @@ export function openSlotFindings(view: ClusterView): {
       findings.push({
         code: 'OPEN_SLOT',
         level: 'warning',
-        sentence: `Node ${node.name} has slots in ${word} state (${open.map(({ slot }) => slot).join(',')}).`,
+        sentence: repairMessages.openSlots(node.name, word, open.map(({ slot }) => slot).join(',')),
         details: [],
       })
     }
@@ -111,7 +112,7 @@ export function coverageFinding(view: ClusterView): Finding | undefined {
   return {
     code: 'UNCOVERED_SLOTS',
     level: 'error',
-    sentence: `Not all ${SLOT_COUNT} slots are covered by nodes.`,
+    sentence: repairMessages.uncovered(SLOT_COUNT),
     details: [`Without an owner: ${rangesText(rangesOf(uncovered))} (${plural(uncovered.length, 'slot')})`],
   }
 }
@@ -130,7 +131,7 @@ export function multipleOwnerFindings(view: ClusterView): Finding[] {
   return [...slotsByOwners].map(([owners, slots]) => ({
     code: 'MULTIPLE_OWNERS',
     level: 'warning',
-    sentence: `Slots ${rangesText(rangesOf(slots))} have ${owners.split(', ').length} owners:`,
+    sentence: repairMessages.slotsContested(rangesText(rangesOf(slots)), owners.split(', ').length),
     details: owners.split(', '),
   }))
 }
@@ -154,7 +155,12 @@ export function strayKeyFindings(factsBySlot: ReadonlyMap<number, readonly SlotF
       ),
     ]
     return [
-      { code: 'MULTIPLE_OWNERS', level: 'warning', sentence: `Slot ${slot} has ${details.length} owners:`, details },
+      {
+        code: 'MULTIPLE_OWNERS',
+        level: 'warning',
+        sentence: repairMessages.slotContested(slot, details.length),
+        details,
+      },
     ]
   })
 }

@@ -4,6 +4,7 @@ import { commandStatsOf } from './command-calls.ts'
 import { infoOf } from './import/live/info-of.ts'
 import { refuseStopped, TribRefusal } from './refusal.ts'
 import { serverFacts } from '../client/server-facts.ts'
+import { repairMessages } from './messages/repair.ts'
 
 /** A node pings at least one other each second. */
 const LISTEN_MS = 4000
@@ -31,10 +32,7 @@ export async function refuseForgottenNodes(
     await delay(POLL_MS)
     refuseStopped(signal)
     if ((await pingsOf(members, 'received')) - (await pingsOf(members, 'sent')) - before < SURE_PINGS) continue
-    throw new TribRefusal('NOT_REPAIRED', [
-      '*** A node that this cluster has forgotten is still running. If it serves these slots, it would delete its keys once they have a new owner.',
-      '    To keep them, bring it back with CLUSTER MEET, a minute after CLUSTER FORGET. Otherwise stop it, or add --fix-with-unreachable-masters.',
-    ])
+    throw new TribRefusal('NOT_REPAIRED', [repairMessages.forgottenNodeRuns])
   }
 }
 
@@ -45,10 +43,7 @@ export async function refuseForgottenNodes(
  */
 export async function refuseFormerMember(member: LoadedNode): Promise<void> {
   if (!(await isContacted(member))) return
-  throw new TribRefusal('NOT_EMPTY', [
-    `[ERR] Node ${member.node.name} knows no other node, but a cluster still contacts it. If it got slots, that cluster could delete its keys of them.`,
-    '      Send CLUSTER FORGET for it to the nodes of that cluster, or bring it back there with CLUSTER MEET.',
-  ])
+  throw new TribRefusal('NOT_EMPTY', [repairMessages.stillContacted(member.node.name)])
 }
 
 async function isContacted(member: LoadedNode): Promise<boolean> {

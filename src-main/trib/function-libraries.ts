@@ -1,6 +1,8 @@
 import type { Bytes } from '../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../resp/reply-value.ts'
 import type { TribListener } from './event.ts'
+import { backupMessages } from './messages/backup.ts'
+import { tribMessages } from './messages/trib.ts'
 import { TribRefusal } from './refusal.ts'
 import { serverWords } from './server-words.ts'
 import type { TribNode } from './trib-node.ts'
@@ -13,7 +15,7 @@ export async function librariesOf(node: TribNode): Promise<Libraries | { readonl
   const listed = await listLibraries(node)
   if (!('refusal' in listed)) return listed
   if (listed.isUnsupported) return { unsupported: listed.refusal }
-  throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to FUNCTION LIST: ${listed.refusal}`])
+  throw new TribRefusal('COMMAND_FAILED', [tribMessages.replied(node.name, 'FUNCTION LIST', listed.refusal)])
 }
 
 /** The same for those who can go on without them: any refusal is returned. @throws ConnectFailure */
@@ -35,7 +37,7 @@ export async function librariesToCarry(node: TribNode, onEvent: TribListener): P
   if (!listed.isUnsupported)
     onEvent({
       kind: 'warning',
-      text: `If ${node.name} has function libraries, they are left out. It replied to FUNCTION LIST: ${listed.refusal}`,
+      text: backupMessages.librariesUnknown(node.name, listed.refusal),
     })
   return new Map()
 }

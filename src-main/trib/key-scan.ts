@@ -2,6 +2,7 @@ import { infoFields } from '../client/replies/info.ts'
 import type { Bytes } from '../shared/bytes.ts'
 import type { RespValue } from '../resp/reply-value.ts'
 import { scanNode } from '../client/scan.ts'
+import { tribMessages } from './messages/trib.ts'
 import { commandFailed, LONG_TIMEOUT_MS } from './mover/slot-commands.ts'
 import { TribRefusal } from './refusal.ts'
 import type { TribNode } from './trib-node.ts'
@@ -72,8 +73,5 @@ function refuseHidden(node: TribNode, namedCount: number, before: Census, after:
   const missingCount = Math.min(before.keyCount, after.keyCount) - namedCount
   const changeCount = after.changeCount - before.changeCount
   if (changeCount < 0 || missingCount <= changeCount) return
-  throw new TribRefusal('COMMAND_FAILED', [
-    `[ERR] Node ${node.name} has ${after.keyCount} keys, but SCAN names only ${namedCount} to this user. Give a user who sees all keys.`,
-    '      In a cluster, they may also be keys of slots that the node does not serve: slotscope trib check --search-multiple-owners shows those, and trib fix brings them to their owners.',
-  ])
+  throw new TribRefusal('COMMAND_FAILED', [tribMessages.keysHiddenFromUser(node.name, after.keyCount, namedCount)])
 }

@@ -6,7 +6,7 @@ import { infoOf } from './import/live/info-of.ts'
 import { countKeys } from './mover/slot-commands.ts'
 import { TribRefusal } from './refusal.ts'
 import { readReplicaLink } from './replica-link.ts'
-import { plural } from '../shared/plural.ts'
+import { tribMessages } from './messages/trib.ts'
 import type { TribNode } from './trib-node.ts'
 
 /*
@@ -43,12 +43,7 @@ export async function findLastCopies(replica: Member, question: LastCopiesQuesti
   await delay(RECONNECT_MS)
   const count = await countLastCopies(replica, question)
   if (count === 0) return undefined
-  return new TribRefusal('NOT_EMPTY', [
-    `[ERR] Replica ${replica.node.name} is not in sync with a master, and has ${plural(count, 'key')} more than the masters in the same slots: they may be the only copies.`,
-    '      To keep them, send it SAVE, copy its RDB file into an empty folder, and run: slotscope trib restore HOST:PORT FOLDER',
-    '      That leaves keys alone that the masters have. Add --replace if its values are the newer ones.',
-    '      Afterwards, or to give them up, let it sync with its master, or restart it without its data.',
-  ])
+  return new TribRefusal('NOT_EMPTY', [tribMessages.replicaHasMore(replica.node.name, count)])
 }
 
 /** 0 if the replica only lags. */

@@ -2,6 +2,8 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { formatAddress } from '../shared/address.ts'
 import type { ConnectFailureReason } from '../client/connect-failure.ts'
 import { loadDespiteGossip, type ClusterView, type MissingNode } from './cluster-view.ts'
+import { repairMessages } from './messages/repair.ts'
+import { tribMessages } from './messages/trib.ts'
 import type { OperationContext } from './operation/operation-context.ts'
 import { TribRefusal } from './refusal.ts'
 import type { NodeView } from './trib-node.ts'
@@ -71,9 +73,9 @@ export async function refuseServingPrimaries(view: Nodes, missing: readonly Miss
   const serving = missing[areServing.indexOf(true)]
   if (serving === undefined) return
   throw new TribRefusal('NOT_REPAIRED', [
-    `*** trib cannot use master ${formatAddress(serving.line.address)}, but the cluster has not lost it. It would drop its keys if another node took its place.`,
-    ...(serving.failure === undefined ? [] : [`    ${serving.failure.message}`]),
-    '    Give trib access to it. If it hangs, run fix again after the node timeout.',
+    repairMessages.primaryNotLost(formatAddress(serving.line.address)),
+    ...(serving.failure === undefined ? [] : [tribMessages.item(serving.failure.text)]),
+    repairMessages.giveAccess,
   ])
 }
 
@@ -104,8 +106,6 @@ export async function refuseReturnedPrimaries({
       )
     })
     if (!(await Promise.race([asked, delay(ANSWER_MS, false, { ref: false })]))) continue
-    throw new TribRefusal('NOT_REPAIRED', [
-      `*** Master ${formatAddress(missing.line.address)} is back, and this repair was planned without it. Run fix again once the other nodes have noticed it.`,
-    ])
+    throw new TribRefusal('NOT_REPAIRED', [repairMessages.primaryBack(formatAddress(missing.line.address))])
   }
 }

@@ -3,8 +3,10 @@ import { isIP } from 'node:net'
 import { asciiLower } from '../shared/ascii.ts'
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import { hostForm, readTypedAddress } from '../client/transport/typed-address.ts'
+import type { Message } from '../shared/message.ts'
 import type { ClusterView, LoadedNode, MissingNode } from './cluster-view.ts'
 import { missingFinding } from './findings.ts'
+import { tribMessages } from './messages/trib.ts'
 import { TribRefusal } from './refusal.ts'
 
 /** A member with all its addresses: the one at which we reach it, and those that the cluster lists. */
@@ -32,9 +34,7 @@ export async function findNode(view: ClusterView, text: string): Promise<LoadedN
 export async function choosePrimary(view: ClusterView, text: string): Promise<LoadedNode> {
   const found = await findNode(view, text)
   if (found === undefined || found.myself.role === 'replica')
-    throw new TribRefusal('UNKNOWN_NODE', [
-      `*** The specified node (${text}) is not known or not a master, please retry.`,
-    ])
+    throw new TribRefusal('UNKNOWN_NODE', [tribMessages.noSuchPrimary(text)])
   return found
 }
 
@@ -53,7 +53,7 @@ export async function chooseNode(
   const missing = view.missing.find(({ line }) => line.nodeId === member?.nodeId)
   throw new TribRefusal(
     'UNKNOWN_NODE',
-    missing === undefined ? [`[ERR] No such ${role} ID ${text}`] : reasonsOf(missing, view),
+    missing === undefined ? [tribMessages.noSuchId(role, text)] : reasonsOf(missing, view),
   )
 }
 
@@ -73,7 +73,7 @@ export async function findMember(
   const matching = isBeginning ? members.filter(({ nodeId }) => nodeId.startsWith(id)) : await membersAt(members, text)
   if (matching.length > 1)
     throw new TribRefusal('UNKNOWN_NODE', [
-      `[ERR] '${text}' may mean ${matching.length} nodes. Give more of the id:`,
+      tribMessages.ambiguousId(text, matching.length),
       ...matching.map(({ nodeId, addresses }) => `      ${nodeId} ${formatAddress(addresses[0]!)}`),
     ])
   return matching[0]
@@ -112,8 +112,8 @@ async function addressesBehind(name: string): Promise<string[]> {
   return found.map(({ address }) => hostForm(address))
 }
 
-function reasonsOf(missing: MissingNode, view: ClusterView): string[] {
+function reasonsOf(missing: MissingNode, view: ClusterView): Message[] {
   const { sentence, details } = missingFinding(missing)
-  const wayOut = `If it is gone for good: slotscope trib forget ${view.loaded[0]!.node.name} ${missing.line.nodeId}`
-  return [`[ERR] ${sentence}`, ...[...details, wayOut].map((line) => `      ${line}`)]
+  const wayOut = tribMessages.forgetIfGone(view.loaded[0]!.node.name, missing.line.nodeId)
+  return [tribMessages.error(sentence), ...[...details, wayOut].map((line) => tribMessages.detail(line))]
 }

@@ -7,6 +7,7 @@ import { LONG_TIMEOUT_MS, sendInPortions, textOrRefuse } from './mover/slot-comm
 import type { OperationContext } from './operation/operation-context.ts'
 import { waitFor } from './operation/wait-joined.ts'
 import { slotsOf } from '../shared/slots.ts'
+import { tribMessages } from './messages/trib.ts'
 import { roomAt, unknownRoom } from './preflight/room.ts'
 import type { NodeView, TribNode } from './trib-node.ts'
 
@@ -61,10 +62,7 @@ export function strayCountOf({ bySlot, hiddenCount }: NodeKeys, myself: ClusterN
 export function waitForTrim(node: TribNode, { onEvent, signal }: Waiting): Promise<void> {
   return waitFor(
     { onEvent, signal },
-    async () =>
-      isTrimming(await node.view())
-        ? `${node.name} is still deleting the keys of slots that it has given away.`
-        : undefined,
+    async () => (isTrimming(await node.view()) ? tribMessages.stillDeleting(node.name) : undefined),
     TRIM_MS,
     POLL_MS,
   )

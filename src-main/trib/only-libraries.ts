@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { keepLibrariesAside } from './backup/keep-aside.ts'
 import { librariesIfListed, type Libraries } from './function-libraries.ts'
+import { backupMessages } from './messages/backup.ts'
 import type { OperationContext } from './operation/operation-context.ts'
 import { shellLine } from './shell-line.ts'
 import { keyText } from './transcript/key-text.ts'
@@ -77,6 +78,10 @@ async function saveSeen(
   keepLibrariesAside([...only], folder)
   onEvent({
     kind: 'warning',
-    text: `${name} loses its function libraries ${[...only.keys()].map(keyText).join(', ')}, so they are saved. To load them in the cluster: ${shellLine(['restore', 'HOST:PORT', folder])}`,
+    text: backupMessages.onlyLibrariesSaved(
+      name,
+      [...only.keys()].map(keyText).join(', '),
+      shellLine(['restore', 'HOST:PORT', folder]),
+    ),
   })
 }

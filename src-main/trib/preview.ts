@@ -4,6 +4,7 @@ import type { MoveEstimate } from './operation/move-survey.ts'
 import { rangesOf, rangesText } from '../shared/slots.ts'
 import { plural } from '../shared/plural.ts'
 import { formatDecimalBytes } from '../shared/format.ts'
+import { moveMessages } from './messages/move.ts'
 
 /** Announces what a plan's moves add up to: changes of the slot map, keys, bytes, time, and keys that are too big. */
 export function announceEstimates(
@@ -46,7 +47,7 @@ export function announceEstimates(
     if (!isSearchComplete)
       onEvent({
         kind: 'warning',
-        text: `Not every key of ${sourceName} could be checked in time. Big ones will be found before their slot is opened.`,
+        text: moveMessages.keysUnchecked(sourceName),
       })
   }
 }

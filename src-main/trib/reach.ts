@@ -1,6 +1,7 @@
 import { isLoopback } from '../shared/address.ts'
 import type { LoadedNode } from './cluster-view.ts'
 import { listedPoint, type MeetingPoint, newcomersPoint, whoIsMet } from './join/meeting-point.ts'
+import { tribMessages } from './messages/trib.ts'
 import { settingOf } from './node-settings.ts'
 import { TribRefusal } from './refusal.ts'
 import type { TribNode } from './trib-node.ts'
@@ -30,10 +31,7 @@ export async function refuseUnreachable(nodes: readonly LoadedNode[]): Promise<v
   const elsewhere = nodes.find((_, i) => isMet[i])
   for (const [i, { node }] of nodes.entries()) {
     if (isMet[i]! || !(await listensToItselfOnly(node))) continue
-    throw new TribRefusal('BAD_ARGUMENT', [
-      `[ERR] Node ${node.name} listens on ${points[i]!.ip} only${elsewhere === undefined ? '' : `, where ${elsewhere.node.name} on another machine cannot reach it`}.`,
-      "      Add the address of its machine to 'bind' in its configuration, and try again.",
-    ])
+    throw new TribRefusal('BAD_ARGUMENT', [tribMessages.listensLocally(node.name, points[i]!.ip, elsewhere?.node.name)])
   }
 }
 

@@ -1,5 +1,8 @@
 import type { ConnectFailure, ConnectFailureReason } from '../client/connect-failure.ts'
 import { formatAddress } from '../shared/address.ts'
+import { AppError } from '../shared/error.ts'
+import { type Message, mapMessage, joinMessages, englishLines } from '../shared/message.ts'
+import { tribMessages } from './messages/trib.ts'
 import { serverWords } from './server-words.ts'
 
 /** Every way in which a trib subcommand can be refused or fail. */
@@ -41,20 +44,30 @@ export type TribRefusalCode =
   | 'NOT_REPAIRED'
 
 /** A refusal in redis-trib's line format. `lines` is what the user reads. */
-export class TribRefusal extends Error {
+export class TribRefusal extends AppError {
   override readonly name = 'TribRefusal'
   readonly code: TribRefusalCode
-  readonly lines: readonly string[]
+  /** What `lines` are made of, to be passed on in another refusal. */
+  readonly parts: readonly Message[]
   /** The operation that can be resumed or rolled back. */
   readonly operationId: string | undefined
 
-  constructor(code: TribRefusalCode, lines: readonly string[], operationId?: string) {
-    const clean = lines.map(serverWords)
-    super(clean.map((line) => line.replace(/^(\[ERR\]|\*\*\* ERROR:|\*\*\*) /, '')).join(' '))
+  constructor(code: TribRefusalCode, parts: readonly Message[], operationId?: string) {
+    const clean = parts.map((part) => mapMessage(part, serverWords))
+    super(joinMessages(clean.map(withoutPrefix)))
     this.code = code
     this.operationId = operationId
-    this.lines = clean
+    this.parts = clean
   }
+
+  get lines(): readonly string[] {
+    return this.parts.flatMap(englishLines)
+  }
+}
+
+/** Without redis-trib's marks for an error. */
+export function withoutPrefix(message: Message): Message {
+  return mapMessage(message, (line) => line.replace(/^(\[ERR\]|\*\*\* ERROR:|\*\*\*) /, ''))
 }
 
 const CODES: Readonly<Record<ConnectFailureReason, TribRefusalCode>> = {
@@ -80,12 +93,11 @@ const CODES: Readonly<Record<ConnectFailureReason, TribRefusalCode>> = {
 export function refusalOfFailure(failure: ConnectFailure): TribRefusal {
   const node = formatAddress(failure.address)
   const code = CODES[failure.reason]
-  if (failure.reason === 'not-a-cluster')
-    return new TribRefusal(code, [`[ERR] Node ${node} is not configured as a cluster node.`])
-  return new TribRefusal(code, [`[ERR] Sorry, can't connect to node ${node}`, `      ${failure.message}`])
+  if (failure.reason === 'not-a-cluster') return new TribRefusal(code, [tribMessages.notClusterNode(node)])
+  return new TribRefusal(code, [tribMessages.cannotConnect(node, failure.text)])
 }
 
 /** For loops over keys. @throws TribRefusal CANCELLED if the user has stopped the operation */
 export function refuseStopped(signal: AbortSignal | undefined): void {
-  if (signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.'])
+  if (signal?.aborted === true) throw new TribRefusal('CANCELLED', [tribMessages.stoppedBetweenKeys])
 }

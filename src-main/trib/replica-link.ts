@@ -1,22 +1,18 @@
 import { replyBytes, replyItems } from '../resp/reply-value.ts'
+import type { Message } from '../shared/message.ts'
 import { replicationFactsIn } from '../topology/replication/replication-info.ts'
 import { keyCountOf } from './databases.ts'
 import { infoOf } from './import/live/info-of.ts'
 import { listedReplicas, type ListedReplica } from './mover/replicas-word.ts'
 import { countKeys } from './mover/slot-commands.ts'
 import { slotsOf } from '../shared/slots.ts'
+import { tribMessages } from './messages/trib.ts'
 import type { TribNode } from './trib-node.ts'
 import { readActivity } from './verify/activity.ts'
 
 /** Whether a replica holds its primary's data. syncing: not yet, but a full sync is under way or about to start. down: no sync is in sight. */
 export type ReplicaLink =
-  { readonly state: 'synced' } | { readonly state: 'syncing' | 'down'; readonly sentence: string }
-
-export const LINK_ADVICE =
-  "The replica's log says why. Often its masterauth is missing or wrong, or it is older than its master and cannot load its data."
-
-export const RESYNC_ADVICE =
-  'Its log says why. If it is older than its master, update it. Then let it sync in full: remove it with trib del-node, restart it, and add it again.'
+  { readonly state: 'synced' } | { readonly state: 'syncing' | 'down'; readonly sentence: Message }
 
 /** Where neither INFO nor ROLE is allowed, keys are counted. Clients write meanwhile, so a replica may lack this share of them. */
 const LAGGING_SHARE = 0.01
@@ -56,19 +52,19 @@ async function linkWithoutInfo(replica: TribNode, primary: TribNode): Promise<Re
     return { state: 'synced' }
   return {
     state: 'syncing',
-    sentence: `Replica ${replica.name} has ${ownCount} key(s), and its master ${primary.name} has ${theirCount}.`,
+    sentence: tribMessages.replicaCountDiffers(replica.name, ownCount, primary.name, theirCount),
   }
 }
 
 function syncing(replica: TribNode, primary: TribNode): ReplicaLink {
   return {
     state: 'syncing',
-    sentence: `Replica ${replica.name} does not have the data of its master ${primary.name} yet.`,
+    sentence: tribMessages.replicaNotSynced(replica.name, primary.name),
   }
 }
 
 function down(replica: TribNode, primary: TribNode): ReplicaLink {
-  return { state: 'down', sentence: `The link of replica ${replica.name} to its master ${primary.name} is down.` }
+  return { state: 'down', sentence: tribMessages.linkDown(replica.name, primary.name) }
 }
 
 /** A replica that has changed its primary keeps the old one's keys until it has synced, so its total says nothing. */
@@ -96,9 +92,7 @@ export async function replicaHolding(replica: TribNode): Promise<'keys' | 'nothi
 }
 
 /** Says so if a replica has failed to run commands of its primary since its start. @throws ConnectFailure */
-export async function skippedCommands(replica: TribNode): Promise<string | undefined> {
+export async function skippedCommands(replica: TribNode): Promise<Message | undefined> {
   const count = (await readActivity(replica))?.activity.streamErrors ?? 0
-  return count === 0
-    ? undefined
-    : `Replica ${replica.name} has failed to run ${count} command(s) of its master, and may not hold all its data.`
+  return count === 0 ? undefined : tribMessages.replicaDiverged(replica.name, count)
 }

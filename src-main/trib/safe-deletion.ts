@@ -16,6 +16,8 @@ import type { OperationContext } from './operation/operation-context.ts'
 import { slotsOf } from '../shared/slots.ts'
 import { TribRefusal } from './refusal.ts'
 import { serverFacts } from '../client/server-facts.ts'
+import type { Message } from '../shared/message.ts'
+import { tribMessages } from './messages/trib.ts'
 import type { TribNode } from './trib-node.ts'
 import { reachable } from './verify/holders.ts'
 
@@ -128,10 +130,7 @@ export async function whatIsThere(holder: TribNode, keys: readonly Bytes[]): Pro
       LONG_TIMEOUT_MS,
     )
     const isForbidden = replies.some((reply) => reply.type === 'error' && /^NOPERM .*'exists'/.test(reply.message))
-    if (isForbidden)
-      throw new TribRefusal('COMMAND_FAILED', [
-        `[ERR] Node ${holder.name} does not say which keys it has: this user may not run EXISTS`,
-      ])
+    if (isForbidden) throw new TribRefusal('COMMAND_FAILED', [tribMessages.existsForbidden(holder.name)])
     refuseUnanswered(holder, replies, isUnavailable)
     there.push(...some.filter((_, i) => isOne(replies[2 * i + 1])))
   }
@@ -170,9 +169,7 @@ async function whereabouts(node: TribNode, keys: readonly Bytes[]): Promise<Wher
 function refuseUnanswered(node: TribNode, replies: readonly RespValue[], isFailure: (error: Bytes) => boolean): void {
   const failed = replies.find((reply) => reply.type === 'error' && isFailure(reply.message))
   if (failed?.type === 'error')
-    throw new TribRefusal('COMMAND_FAILED', [
-      `[ERR] Node ${node.name} does not say which keys it has: ${failed.message}`,
-    ])
+    throw new TribRefusal('COMMAND_FAILED', [tribMessages.keysUnknown(node.name, failed.message)])
 }
 
 async function deleteSeen(
@@ -191,9 +188,7 @@ async function deleteSeen(
     )
     const failed = replies.find((reply, i) => i % 2 === 1 && reply.type === 'error')
     if (failed?.type === 'error')
-      throw new TribRefusal('MOVE_FAILED', [
-        `[ERR] Node ${holder.name} could not drop copies of keys that ${seenAt} has: ${failed.message}`,
-      ])
+      throw new TribRefusal('MOVE_FAILED', [tribMessages.copiesNotDropped(holder.name, seenAt, failed.message)])
   }
 }
 
@@ -350,7 +345,7 @@ export async function takeBackCopies({
   const refused = answers.find(({ type }) => type !== 'integer')
   if (refused !== undefined)
     throw new TribRefusal('COMMAND_FAILED', [
-      `[ERR] Node ${source.name} does not say which keys it has: ${refused.type === 'error' ? refused.message : refused.type}`,
+      tribMessages.keysUnknown(source.name, refused.type === 'error' ? refused.message : refused.type),
     ])
   const due = copies.filter((_, i) => isOne(answers[i]) === (whose === 'there'))
   if (due.length === 0) return copies.map(() => undefined)
@@ -387,7 +382,7 @@ async function runSealScript(owner: TribNode, calls: readonly (readonly Bytes[])
   if (unknown.length === 0) return replies.map(outcomeOf)
   const loaded = await owner.send(['SCRIPT', 'LOAD', SEALED_COPY_SCRIPT], LONG_TIMEOUT_MS)
   if (loaded.type === 'error')
-    throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${owner.name} replied to SCRIPT LOAD: ${loaded.message}`])
+    throw new TribRefusal('COMMAND_FAILED', [tribMessages.replied(owner.name, 'SCRIPT LOAD', loaded.message)])
   const later = await send(unknown)
   return replies.map((reply) => outcomeOf(isWithoutScript(reply) ? later.shift()! : reply))
 }
@@ -437,14 +432,9 @@ export async function refuseLosingNode(
       )
       if (role === 'primary') return refuseLastCopies({ node, myself }, { keepers: await primariesOf(context) })
       if (role === undefined || elapsedMs > GOSSIP_MS)
-        throw new TribRefusal('NOT_EMPTY', [
-          `[ERR] Node ${node.name} has ${keyCount} key(s), and its master does not answer: they may be the only copies.`,
-        ])
+        throw new TribRefusal('NOT_EMPTY', [tribMessages.mayHaveOnlyCopies(node.name, keyCount)])
     } else if (elapsedMs > EXPIRING_MS)
-      throw new TribRefusal('NOT_EMPTY', [
-        `[ERR] Node ${node.name} has ${keyCount} key(s) that would be lost.`,
-        '      slotscope trib fix brings them to the nodes that serve their slots.',
-      ])
+      throw new TribRefusal('NOT_EMPTY', [tribMessages.keysWouldBeLost(node.name, keyCount)])
     await delay(POLL_MS)
   }
 }
@@ -472,10 +462,7 @@ export async function refuseLosingClaims(
   const claims = [...new Set([...slots, ...slotsOf((await claimant.view()).myself.slotRanges)])]
   const rival = await rivalWithKeys(claims, others)
   if (rival === undefined) return
-  throw new TribRefusal('NEEDS_FIX', [
-    `[ERR] ${rival.words}, which it would delete if ${claimant.name} took the slot.`,
-    '      The cluster has changed since it was checked. Roll this repair back, and run slotscope trib fix again.',
-  ])
+  throw new TribRefusal('NEEDS_FIX', [tribMessages.claimDeletesKeys(rival.words, claimant.name)])
 }
 
 /**
@@ -488,18 +475,12 @@ export async function refuseLosingRivals(replica: TribNode, others: readonly Tri
     const primary = lines.find(({ nodeId }) => nodeId === myself.primaryId)
     const rival = await rivalWithKeys(slotsOf(primary?.slotRanges ?? []), others, myself.primaryId)
     if (rival === undefined) return
-    const danger = `[ERR] ${rival.words}, which it would delete if ${replica.name} took over from its master.`
+    const danger = tribMessages.takeOverDeletesKeys(rival.words, replica.name)
     if (!(await disowns(myself.primaryId, rival.slot, others)))
-      throw new TribRefusal('NEEDS_FIX', [
-        danger,
-        `      Send CLUSTER DELSLOTS ${rival.slot} to ${rival.name} first. The keys stay there, and slotscope trib fix brings them to the slot's owner.`,
-      ])
+      throw new TribRefusal('NEEDS_FIX', [danger, tribMessages.dropClaimFirst(rival.slot, rival.name)])
     // A Valkey replica that catches up replays old changes of slots, until gossip corrects it.
     if (performance.now() - startedAt > GOSSIP_MS)
-      throw new TribRefusal('NEEDS_FIX', [
-        danger,
-        '      The replica has an old view of that slot. Try again when slotscope trib check finds that all nodes agree.',
-      ])
+      throw new TribRefusal('NEEDS_FIX', [danger, tribMessages.replicaViewOld])
   }
 }
 
@@ -512,7 +493,7 @@ async function disowns(nodeId: string | undefined, slot: number, nodes: readonly
 interface Rival {
   readonly name: string
   readonly slot: number
-  readonly words: string
+  readonly words: Message
 }
 
 /** The first primary that takes one of these slots for its own and has keys of it. `exceptId` is not asked. */
@@ -532,7 +513,7 @@ async function rivalWithKeys(
       return {
         name: other.name,
         slot: claimed[at]!,
-        words: `Node ${other.name} serves slot ${claimed[at]} with ${counts[at]} key(s)`,
+        words: tribMessages.servesSlotWithKeys(other.name, claimed[at], counts[at]),
       }
   }
   return undefined
@@ -552,8 +533,5 @@ export async function refuseLosingStrays(replica: TribNode): Promise<void> {
   const counts = await countKeys(replica, foreign)
   const at = counts.findIndex((count) => count > 0)
   if (at === -1) return
-  throw new TribRefusal('NEEDS_FIX', [
-    `[ERR] Node ${replica.name} has ${counts[at]} key(s) of slot ${foreign[at]}, which its master does not serve. It would delete them when it takes over.`,
-    '      slotscope trib fix brings them to the nodes that serve their slots.',
-  ])
+  throw new TribRefusal('NEEDS_FIX', [tribMessages.replicaHasStrayKeys(replica.name, counts[at], foreign[at])])
 }

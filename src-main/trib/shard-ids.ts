@@ -1,4 +1,5 @@
 import { replyBytes } from '../resp/reply-value.ts'
+import { tribMessages } from './messages/trib.ts'
 import { TribRefusal } from './refusal.ts'
 import type { TribNode } from './trib-node.ts'
 
@@ -32,7 +33,6 @@ export async function refuseSharedShardIds(joining: readonly TribNode[], members
   )
   if (at === -1) return
   throw new TribRefusal('NOT_EMPTY', [
-    `[ERR] Node ${nodes[at]!.name} still has the shard id of ${nodes[shardIds.indexOf(shardIds[at])]!.name}. Clients would take the two for one shard.`,
-    '      Send it CLUSTER RESET HARD, and try again.',
+    tribMessages.sharedShardId(nodes[at]!.name, nodes[shardIds.indexOf(shardIds[at])]!.name),
   ])
 }

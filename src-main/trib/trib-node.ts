@@ -10,6 +10,8 @@ import { fieldMap } from '../client/commands/key-spec.ts'
 import { closeOnceOpen, ConnectionPool } from '../client/connection-pool.ts'
 import { NodeConnection } from '../client/node-connection.ts'
 import type { NodeAccess } from '../client/target.ts'
+import { english } from '../shared/message.ts'
+import { tribMessages } from './messages/trib.ts'
 import { refusalOfFailure, TribRefusal } from './refusal.ts'
 
 /** What a node says about itself and the cluster, at one moment. */
@@ -149,7 +151,7 @@ export class TribNode {
       return 'allowed'
     } catch (error) {
       if (error instanceof ConnectFailure && error.reason === 'no-permission') return 'forbidden'
-      if (error instanceof ConnectFailure && /out of range|not allowed in cluster mode/.test(error.detail))
+      if (error instanceof ConnectFailure && /out of range|not allowed in cluster mode/.test(english(error.detail)))
         return 'absent'
       throw error
     }
@@ -168,8 +170,7 @@ export class TribNode {
     ])
     const lines = parseClusterNodes(this.textOf(nodes!))
     const myself = lines.find((line) => line.flags.has('myself'))
-    if (myself === undefined)
-      throw new ConnectFailure('not-a-cluster', this.address, 'CLUSTER NODES without a line of its own')
+    if (myself === undefined) throw new ConnectFailure('not-a-cluster', this.address, tribMessages.noOwnLine)
     return { myself, lines, info: parseInfoFields(this.textOf(info!)) }
   }
 
@@ -177,7 +178,7 @@ export class TribNode {
   async databaseSize(): Promise<number> {
     const reply = await this.connection.send(['DBSIZE'])
     if (reply.type === 'error' && /^NOPERM|unknown command/.test(reply.message))
-      throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${this.name} replied to DBSIZE: ${reply.message}`])
+      throw new TribRefusal('COMMAND_FAILED', [tribMessages.replied(this.name, 'DBSIZE', reply.message)])
     return Number(this.textOf(reply))
   }
 
@@ -191,7 +192,7 @@ export class TribNode {
     replies.forEach((reply, i) => {
       if (reply.type === 'error')
         throw new TribRefusal('COMMAND_FAILED', [
-          `[ERR] Node ${this.name} replied to ${commands[i]!.slice(0, 3).join(' ')}: ${reply.message}`,
+          tribMessages.replied(this.name, commands[i]!.slice(0, 3).join(' '), reply.message),
         ])
     })
   }
@@ -258,9 +259,7 @@ export class TribNode {
       const found = await lookup(this.address.host, { all: true })
       return (found.find(({ family }) => family === 4) ?? found[0]!).address
     } catch {
-      throw new TribRefusal('UNREACHABLE', [
-        `[ERR] The name of node ${this.name} has no address here, and CLUSTER MEET takes addresses only.`,
-      ])
+      throw new TribRefusal('UNREACHABLE', [tribMessages.nameWithoutAddress(this.name)])
     }
   }
 

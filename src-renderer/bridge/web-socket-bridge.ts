@@ -1,6 +1,7 @@
 import type { CallAnswers, CallArgument, CallName, EventName, Events } from '../../src-main/contract/contract.ts'
 import type { Result } from '../../src-main/contract/errors.ts'
 import { timeLimitS } from '../../src-main/contract/time-limits.ts'
+import { sharedMessages } from '../../src-main/shared/messages.ts'
 import type { Bridge, LinkStatus } from '../bridge.ts'
 import { EventListeners } from './event-listeners.ts'
 
@@ -44,12 +45,12 @@ export class WebSocketBridge implements Bridge {
 
   call<N extends CallName>(name: N, arg: CallArgument<N>): Promise<Result<CallAnswers[N]>> {
     if (this.#status === 'refused')
-      return Promise.resolve({ ok: false, code: 'UNREACHABLE', message: 'session token refused' })
+      return Promise.resolve({ ok: false, code: 'UNREACHABLE', message: sharedMessages.tokenRefused })
     const id = this.#nextId++
     return new Promise((resolve) => {
       const limitS = timeLimitS(name)
       const timer = setTimeout(
-        () => this.#settle(id, { ok: false, code: 'TIMEOUT', message: `${name}: no answer within ${limitS} s` }),
+        () => this.#settle(id, { ok: false, code: 'TIMEOUT', message: sharedMessages.callTimedOut(name, limitS) }),
         limitS * 1000,
       )
       const settle = (result: Result<never>) => {
@@ -93,7 +94,7 @@ export class WebSocketBridge implements Bridge {
     if (code === CLOSE_POLICY_VIOLATION || (this.#failuresInARow >= REFUSALS && this.#status === 'connecting')) {
       this.#setStatus('refused')
       for (const id of [...this.#pending.keys()])
-        this.#settle(id, { ok: false, code: 'UNREACHABLE', message: 'session token refused' })
+        this.#settle(id, { ok: false, code: 'UNREACHABLE', message: sharedMessages.tokenRefused })
       return
     }
     if (this.#status !== 'connecting') this.#setStatus('offline')
@@ -107,7 +108,7 @@ export class WebSocketBridge implements Bridge {
         this.#settle(id, {
           ok: false,
           code: 'UNREACHABLE',
-          message: 'the link to Slotscope broke before an answer came',
+          message: sharedMessages.linkBroke,
         })
     }
   }

@@ -2,12 +2,11 @@ import { plural } from '../../src-main/shared/plural.ts'
 import { adviceEn } from '../features/topology/inspector/texts/advice-en.ts'
 import { actionsEn } from '../features/actions/texts/actions-en.ts'
 import { changesEn } from '../features/change/texts/changes-en.ts'
-import { toldEn } from './told-en.ts'
+import { renderEn } from './messages/en.ts'
 import { topologyInsightEn } from '../features/topology/texts/topology-insight-en.ts'
 import { terminalEn } from '../features/terminal/texts/terminal-en.ts'
 import { connectEn } from '../features/connect/texts/connect-en.ts'
 import { traceLabEn } from '../features/trace/texts/trace-lab-en.ts'
-import { troubleEn } from '../features/topology/texts/trouble-en.ts'
 import { replicationEn } from '../features/topology/replication/texts/replication-en.ts'
 import { lessonsEn } from '../features/learn/texts/lessons-en.ts'
 import { termsEn } from '../features/learn/texts/terms-en.ts'
@@ -33,8 +32,8 @@ import { withoutClusterEn } from '../features/topology/replication/texts/without
 /* English, and the shape every other language has to have. */
 
 export const en = {
-  /** A reason in the words of the services, which are English. */
-  told: toldEn,
+  /** A message of the services. */
+  render: renderEn,
   ...adviceEn,
   ...sandboxNodesEn,
   ...changesEn,
@@ -43,7 +42,6 @@ export const en = {
   ...traceLabEn,
   ...topologyInsightEn,
   ...connectEn,
-  ...troubleEn,
   ...withoutClusterEn,
   ...replicationEn,
   ...sentinelEventsEn,

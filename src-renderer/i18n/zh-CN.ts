@@ -12,8 +12,7 @@ import { lessonsZh } from '../features/learn/texts/lessons-zh.ts'
 import { termsZh } from '../features/learn/texts/terms-zh.ts'
 import { trialsZh } from '../features/learn/texts/trials-zh.ts'
 import { sentinelEventsZh } from '../features/topology/replication/texts/sentinel-events-zh.ts'
-import { toldZh } from './told-zh.ts'
-import { troubleZh } from '../features/topology/texts/trouble-zh.ts'
+import { renderZh } from './messages/zh.ts'
 import { sandboxNodesZh } from '../features/sandbox/texts/sandbox-nodes-zh.ts'
 import { schemesZh } from '../features/lab/schemes/texts/schemes-zh.ts'
 import { proxyZh } from '../features/proxy/texts/proxy-zh.ts'
@@ -34,7 +33,7 @@ import { withoutClusterZh } from '../features/topology/replication/texts/without
 /* 简体中文。协议中的词（MOVED、ASK、CROSSSLOT）保持原样。 */
 
 export const zhCN: Messages = {
-  told: toldZh,
+  render: renderZh,
   ...adviceZh,
   ...sandboxNodesZh,
   ...changesZh,
@@ -43,7 +42,6 @@ export const zhCN: Messages = {
   ...traceLabZh,
   ...topologyInsightZh,
   ...connectZh,
-  ...troubleZh,
   ...withoutClusterZh,
   ...replicationZh,
   ...sentinelEventsZh,

@@ -1,9 +1,10 @@
 <script lang="ts">
   import type { ErrorCode } from '../../src-main/contract/errors.ts'
+  import type { Message } from '../../src-main/shared/message.ts'
   import { getLanguage } from '../i18n/language.svelte.ts'
   import Icon from './Icon.svelte'
 
-  const { failure, testId }: { failure: { readonly code: ErrorCode; readonly message: string }; testId?: string } =
+  const { failure, testId }: { failure: { readonly code: ErrorCode; readonly message: Message }; testId?: string } =
     $props()
   const i18n = getLanguage()
   const hints: Readonly<Partial<Record<ErrorCode, string>>> = $derived(i18n.messages.errorHints)
@@ -14,7 +15,7 @@
   <Icon name="alert" />
   <div>
     <strong>{i18n.messages.errors[failure.code]}</strong>
-    {#if failure.message}<p>{i18n.messages.told(failure.message)}</p>{/if}
+    {#if failure.message}<p>{i18n.messages.render(failure.message)}</p>{/if}
     {#if hint}<p>{hint}</p>{/if}
   </div>
 </div>

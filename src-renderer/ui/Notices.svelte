@@ -13,7 +13,7 @@
       <Icon name={notice.tone === 'ok' ? 'done' : 'alert'} />
       <div>
         <strong>{notice.tone === 'bad' ? i18n.messages.errors[notice.code] : notice.title}</strong>
-        {#if notice.message}<p>{i18n.messages.told(notice.message)}</p>{/if}
+        {#if notice.message}<p>{i18n.messages.render(notice.message)}</p>{/if}
       </div>
       <button
         type="button"

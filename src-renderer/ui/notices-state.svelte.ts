@@ -1,7 +1,8 @@
 import { createContext } from 'svelte'
 import type { ErrorCode } from '../../src-main/contract/errors.ts'
+import type { Message } from '../../src-main/shared/message.ts'
 
-export type Notice = { readonly id: number; readonly message: string } & (
+export type Notice = { readonly id: number; readonly message: Message } & (
   | { readonly tone: 'bad'; readonly code: ErrorCode }
   /** News with a title in the user's language. */
   | { readonly tone: 'ok' | 'warn'; readonly title: string }
@@ -15,7 +16,7 @@ export class Notices {
   shown = $state.raw<readonly Notice[]>([])
   #nextId = 1
 
-  fail(failure: { readonly code: ErrorCode; readonly message: string }): void {
+  fail(failure: { readonly code: ErrorCode; readonly message: Message }): void {
     this.#show({ id: this.#nextId++, tone: 'bad', code: failure.code, message: failure.message })
   }
 

@@ -1,5 +1,7 @@
 import { asciiLower, asciiUpper } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
+import type { Message } from '../../shared/message.ts'
+import { clientMessages } from '../messages.ts'
 import type { CommandTable } from './command-table.ts'
 
 /* Which commands a read-only connection may send. The flags come from the server (COMMAND). */
@@ -137,13 +139,13 @@ export function isKnownToLook(args: readonly Bytes[]): boolean {
 }
 
 /** Why a read-only connection must not send a command, as the text of an error reply; undefined if it may. */
-export function refusalOf(args: readonly Bytes[], table: CommandTable | undefined): string | undefined {
+export function refusalOf(args: readonly Bytes[], table: CommandTable | undefined): Message | undefined {
   const name = asciiLower(args[0] ?? '')
   if (isKnownToLook(args) || name === 'monitor') return undefined
   if (LOOKING.has(name)) return refused(args, 'this subcommand may change something')
   if (table === undefined || table.size === 0)
     return refused(args, 'the server does not say what its commands do (this user may not run COMMAND)')
-  if (!table.has(args)) return refused(args, 'this node does not know the command, so its effect is unknown')
+  if (!table.has(args)) return refused(args, clientMessages.effectUnknown)
   const flags = table.flagsOf(args)
   const change = CHANGES.find(([flag]) => flags.has(flag))
   if (change !== undefined) return refused(args, `${change[1]} (COMMAND says: ${change[0]})`)
@@ -153,6 +155,6 @@ export function refusalOf(args: readonly Bytes[], table: CommandTable | undefine
     : undefined
 }
 
-function refused(args: readonly Bytes[], why: string): string {
-  return `${asciiUpper((args[0] ?? '').slice(0, 64))} was not sent: this connection is read-only, and ${why}.`
+function refused(args: readonly Bytes[], why: Message): Message {
+  return clientMessages.notSent(asciiUpper((args[0] ?? '').slice(0, 64)), why)
 }

@@ -2,12 +2,14 @@ import { asciiLower } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { formatAddress, sameAddress, type NodeAddress } from '../../shared/address.ts'
+import { english } from '../../shared/message.ts'
 import { CommandRun, type NodeDirectory, type RedirectListener, type RoutingMode, type RunHost } from './command-run.ts'
 import { CommandTable } from '../commands/command-table.ts'
 import { foreignFailure, ConnectFailure } from '../connect-failure.ts'
 import type { NetworkPath } from '../transport/network-path.ts'
 import { ConnectionPool } from '../connection-pool.ts'
 import type { Credentials } from '../credentials.ts'
+import { clientMessages } from '../messages.ts'
 import { MAX_REDIRECTS } from '../next-hop.ts'
 import type { CommandTrace, Hop } from './hop-trace.ts'
 import { NodeConnection, type NodeConnectionOptions } from '../node-connection.ts'
@@ -178,7 +180,8 @@ export class ClusterClient {
     if (guard?.isOn !== true) return undefined
     const connection = await this.connectionTo(this.at)
     await guard.learn(this.at, (command) => connection.send(command, HOUSEKEEPING_TIMEOUT_MS))
-    return guard.refusal(this.at, args)
+    const refusal = guard.refusal(this.at, args)
+    return refusal && english(refusal)
   }
 
   /** The owner of a slot by the slot table; undefined if the table has none. */
@@ -294,7 +297,7 @@ export class ClusterClient {
   }
 
   private async connectionTo(address: NodeAddress): Promise<NodeConnection> {
-    if (this.closed) throw new ConnectFailure('lost', address, 'Connection closed')
+    if (this.closed) throw new ConnectFailure('lost', address, clientMessages.closed)
     if (this.isUnasked(address)) throw foreignFailure(address)
     const { credentials, path, protocol, db } = this
     const { connectTimeoutMs, commandTimeoutMs } = this.options

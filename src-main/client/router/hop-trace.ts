@@ -1,4 +1,5 @@
 import type { NodeAddress } from '../../shared/address.ts'
+import type { Message } from '../../shared/message.ts'
 
 /** The way of one command through the cluster. Plain data: it goes to the renderer as it is. */
 export interface CommandTrace {
@@ -43,4 +44,4 @@ export type HopReply =
   | { readonly kind: 'error'; readonly code: string; readonly message: string }
   | { readonly kind: 'moved'; readonly slot: number; readonly to: NodeAddress }
   | { readonly kind: 'ask'; readonly slot: number; readonly to: NodeAddress }
-  | { readonly kind: 'tryagain' | 'clusterdown' | 'crossslot' | 'unreachable'; readonly message: string }
+  | { readonly kind: 'tryagain' | 'clusterdown' | 'crossslot' | 'unreachable'; readonly message: Message }

@@ -2,6 +2,7 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { ConnectFailure, refusalFailure } from '../connect-failure.ts'
 import type { NodeAddress } from '../../shared/address.ts'
+import { clientMessages } from '../messages.ts'
 
 /**
  * Checks that the node at a mapped address is the one in the map. A port forward may lead elsewhere by now, and two clusters must
@@ -18,5 +19,9 @@ export async function checkIdentity(
   if (reply.type === 'error') throw refusalFailure(reply.message, address)
   const nodeId = replyBytes(reply) ?? ''
   if (nodeId !== expectedId)
-    throw new ConnectFailure('wrong-node', address, `expected ${expectedId.slice(0, 8)}…, found ${nodeId.slice(0, 8)}…`)
+    throw new ConnectFailure(
+      'wrong-node',
+      address,
+      clientMessages.otherNodeId(expectedId.slice(0, 8), nodeId.slice(0, 8)),
+    )
 }

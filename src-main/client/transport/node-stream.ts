@@ -3,6 +3,8 @@ import { connect, type Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { failureOfError } from '../connect-failure.ts'
 import type { NodeAddress } from '../../shared/address.ts'
+import { AppError } from '../../shared/error.ts'
+import { clientMessages } from '../messages.ts'
 import { firstToAnswer } from './first-to-answer.ts'
 
 /** An open connection to a node: a TCP or TLS socket, or a channel of an SSH connection. */
@@ -55,7 +57,7 @@ async function addressesOf(host: string, signal: AbortSignal): Promise<string[]>
 }
 
 function timedOut(): Error {
-  return Object.assign(new Error('Connection timed out'), { code: 'ETIMEDOUT' })
+  return Object.assign(new AppError(clientMessages.timedOut), { code: 'ETIMEDOUT' })
 }
 
 /** Waits for a socket's `event`. Destroys the socket if it fails or takes longer than `timeoutMs`. @throws ConnectFailure */
@@ -73,7 +75,7 @@ export function opened<T extends Socket>(
       reject(failureOfError(error, address))
     }
     const onClose = (): void =>
-      onError(Object.assign(new Error('Server closed the connection'), { code: 'ECONNRESET' }))
+      onError(Object.assign(new AppError(clientMessages.closedByServer), { code: 'ECONNRESET' }))
     socket.once('error', onError)
     socket.once('close', onClose)
     socket.once(event, () => {

@@ -1,6 +1,7 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
+import type { Message } from '../../shared/message.ts'
 import { CommandTable } from '../commands/command-table.ts'
 import { refusalOf } from '../commands/command-effect.ts'
 
@@ -46,7 +47,7 @@ export class ReadOnlyGuard {
   }
 
   /** Why a command must not be sent to a node now; undefined if it may. */
-  refusal(address: NodeAddress, args: readonly Bytes[]): string | undefined {
+  refusal(address: NodeAddress, args: readonly Bytes[]): Message | undefined {
     return this.#on ? refusalOf(args, this.#tables.get(formatAddress(address))) : undefined
   }
 

@@ -1,5 +1,8 @@
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
+import { joinMessages } from '../../shared/message.ts'
+import { sharedMessages } from '../../shared/messages.ts'
 import { ConnectFailure, failureOfError } from '../connect-failure.ts'
+import { clientMessages } from '../messages.ts'
 
 /** How long to wait before trying the next address too. An address that drops packets must not hold up the others. */
 const HEAD_START_MS = 300
@@ -49,10 +52,10 @@ function allFailed(failures: readonly ConnectFailure[], first: NodeAddress): Con
   if (failures.length === 1) return told
   const others = failures
     .filter((failure) => failure !== told)
-    .map((failure) => `${formatAddress(failure.address)}: ${failure.detail}`)
+    .map((failure) => sharedMessages.about(formatAddress(failure.address), failure.detail))
   return new ConnectFailure(
     told.reason,
     told.address,
-    `${told.detail}; also tried ${others.slice(0, 8).join(', ')}${others.length > 8 ? ' …' : ''}`,
+    clientMessages.alsoTried(told.detail, joinMessages(others.slice(0, 8), ', '), others.length),
   )
 }

@@ -1,7 +1,10 @@
 import { createHash } from 'node:crypto'
 import type { Socket } from 'node:net'
 import type { Client, ConnectConfig } from 'ssh2'
+import { errorText, AppError } from '../../shared/error.ts'
+import { joinMessages, type Message } from '../../shared/message.ts'
 import { ConnectFailure } from '../connect-failure.ts'
+import { clientMessages } from '../messages.ts'
 import { kindOfHostKey, signaturesFor } from './host-key-types.ts'
 import { openTcp } from './node-stream.ts'
 import { LoginOrder, type LoginWay } from './ssh-login.ts'
@@ -69,15 +72,13 @@ class LoginAttempt {
   readonly #settings: TunnelSettings
   readonly #signatures: ReturnType<typeof signaturesFor>
   #seenKey = ''
-  #agentTrouble: string
+  #agentTrouble: Message
 
   constructor(settings: TunnelSettings, signatures: ReturnType<typeof signaturesFor>) {
     this.#settings = settings
     this.#signatures = signatures
     this.#agentTrouble =
-      settings.usesAgent === true && settings.agentSocket === undefined
-        ? 'no SSH agent is running (SSH_AUTH_SOCK is not set)'
-        : ''
+      settings.usesAgent === true && settings.agentSocket === undefined ? clientMessages.noSshAgent : ''
   }
 
   /** Whether the server showed another key than the accepted one. */
@@ -116,13 +117,11 @@ class LoginAttempt {
     })
     return new Promise<Client>((resolve, reject) => {
       client.once('ready', () => resolve(client))
-      client.on('change password', () =>
-        reject(new Error(`the SSH server wants a new password for ${username} first; log in there once with ssh`)),
-      )
+      client.on('change password', () => reject(new AppError(clientMessages.sshPasswordExpired(username))))
       // Stays on after 'ready': an error without a listener would end the process.
       client.on('error', (error) => {
         // Not final: ssh2 goes on with the next login method.
-        if (levelOf(error) === 'agent') this.#agentTrouble = `the SSH agent failed (${error.message})`
+        if (levelOf(error) === 'agent') this.#agentTrouble = clientMessages.sshAgentFailed(error.message)
         else reject(error)
       })
       client.on('close', () => reject(new Error('the server closed the connection')))
@@ -138,7 +137,7 @@ class LoginAttempt {
       throw new ConnectFailure(
         'tunnel',
         error.address,
-        error.reason === 'timeout' ? 'no SSH server answered in time' : error.detail,
+        error.reason === 'timeout' ? clientMessages.sshTimeout : error.detail,
       )
     }
   }
@@ -184,12 +183,14 @@ class LoginAttempt {
     const { host, port, hostKey } = this.#settings
     const at = { host, port }
     if (this.#seenKey !== '' && hostKey === undefined) return new ConnectFailure('host-key', at, this.#seenKey)
-    if (this.sawStranger) return new ConnectFailure('host-key', at, `${this.#seenKey}, expected ${hostKey}`)
+    if (this.sawStranger) return new ConnectFailure('host-key', at, clientMessages.otherHostKey(this.#seenKey, hostKey))
     const isRefused = levelOf(error) === 'client-authentication'
     return new ConnectFailure(
       'tunnel',
       at,
-      isRefused && this.#agentTrouble !== '' ? `${sshWords(error)}; ${this.#agentTrouble}` : sshWords(error),
+      isRefused && this.#agentTrouble !== ''
+        ? joinMessages([sshWords(error), this.#agentTrouble], '; ')
+        : sshWords(error),
     )
   }
 }
@@ -199,16 +200,14 @@ export function fingerprintOf(key: Buffer): string {
   return `SHA256:${createHash('sha256').update(key).digest('base64').replace('=', '')}`
 }
 
-function sshWords(error: unknown): string {
+function sshWords(error: unknown): Message {
   if (!(error instanceof Error)) return String(error)
   const level = levelOf(error)
-  if (level === 'client-authentication') return 'the SSH server did not accept the user name, password or key'
-  if (level === 'client-timeout') return 'no SSH server answered in time'
+  if (level === 'client-authentication') return clientMessages.sshLoginRefused
+  if (level === 'client-timeout') return clientMessages.sshTimeout
   if (/Cannot parse privateKey/.test(error.message))
-    return /passphrase/.test(error.message)
-      ? 'the passphrase of the SSH key is missing or wrong'
-      : 'the SSH key file contains no readable private key'
-  return error.message
+    return /passphrase/.test(error.message) ? clientMessages.badSshPassphrase : clientMessages.badSshKey
+  return errorText(error)
 }
 
 /** The step of connecting at which an error happened, as ssh2 names it. */

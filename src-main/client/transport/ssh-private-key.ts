@@ -1,4 +1,6 @@
 import { createPrivateKey, type JsonWebKey, type KeyObject } from 'node:crypto'
+import { AppError } from '../../shared/error.ts'
+import { clientMessages } from '../messages.ts'
 
 /** PKCS#8, the format OpenSSL writes. ssh2 cannot read it, only the OpenSSH, PuTTY and older PEM formats. */
 const PKCS8 = /-----BEGIN (ENCRYPTED )?PRIVATE KEY-----/
@@ -10,7 +12,7 @@ export function readableBySsh2(privateKey: string | Buffer, passphrase: string |
   if (key.asymmetricKeyType === 'rsa') return key.export({ type: 'pkcs1', format: 'pem' })
   if (key.asymmetricKeyType === 'ec') return key.export({ type: 'sec1', format: 'pem' })
   if (key.asymmetricKeyType === 'ed25519') return openSshPem(key.export({ format: 'jwk' }))
-  throw new Error(`SSH does not support this type of key (${key.asymmetricKeyType})`)
+  throw new AppError(clientMessages.sshKeyUnsupported(key.asymmetricKeyType))
 }
 
 function keyOf(privateKey: string | Buffer, passphrase: string | undefined): KeyObject {
@@ -18,12 +20,7 @@ function keyOf(privateKey: string | Buffer, passphrase: string | undefined): Key
     return createPrivateKey({ key: privateKey, passphrase: passphrase ?? '' })
   } catch (error) {
     const isLocked = privateKey.toString('latin1').includes('BEGIN ENCRYPTED')
-    throw new Error(
-      isLocked
-        ? 'the passphrase of the SSH key is missing or wrong'
-        : 'the SSH key file contains no readable private key',
-      { cause: error },
-    )
+    throw new AppError(isLocked ? clientMessages.badSshPassphrase : clientMessages.badSshKey, { cause: error })
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Client, ClientChannel } from 'ssh2'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import { ConnectFailure } from '../connect-failure.ts'
+import { clientMessages } from '../messages.ts'
 import type { Tunnel } from './network-path.ts'
 import type { NodeStream } from './node-stream.ts'
 import { SshServerLogin, type TunnelSettings } from './ssh-client.ts'
@@ -24,14 +25,14 @@ export class SshTunnel implements Tunnel {
 
   /** Opens a stream to an address, resolved and dialled by the SSH server. @throws ConnectFailure */
   async forward(address: NodeAddress, timeoutMs: number): Promise<NodeStream> {
-    if (this.#closed) throw new ConnectFailure('lost', address, 'Connection closed')
+    if (this.#closed) throw new ConnectFailure('lost', address, clientMessages.closed)
     const client = await this.#connected(timeoutMs)
-    if (this.#isClosed()) throw new ConnectFailure('lost', address, 'Connection closed')
+    if (this.#isClosed()) throw new ConnectFailure('lost', address, clientMessages.closed)
     return new Promise((resolve, reject) => {
       let isLate = false
       const timer = setTimeout(() => {
         isLate = true
-        reject(new ConnectFailure('timeout', address, `no answer through the SSH tunnel within ${timeoutMs} ms`))
+        reject(new ConnectFailure('timeout', address, clientMessages.tunnelTimeout(timeoutMs)))
       }, timeoutMs)
       const refuse = (error: Error): void => {
         clearTimeout(timer)
@@ -84,15 +85,11 @@ const PROHIBITED = 1
 function forwardFailure(error: Error, address: NodeAddress, { host, port }: TunnelSettings): ConnectFailure {
   const reason = 'reason' in error ? error.reason : undefined
   if (reason === PROHIBITED)
-    return new ConnectFailure(
-      'tunnel',
-      { host, port },
-      `it does not allow forwarding to ${formatAddress(address)} (AllowTcpForwarding, PermitOpen)`,
-    )
+    return new ConnectFailure('tunnel', { host, port }, clientMessages.forwardingForbidden(formatAddress(address)))
   return new ConnectFailure(
     'unreachable',
     address,
-    `through the SSH tunnel: ${error.message.replace('(SSH) Channel open failure: ', '')}`,
+    clientMessages.throughTunnel(error.message.replace('(SSH) Channel open failure: ', '')),
   )
 }
 

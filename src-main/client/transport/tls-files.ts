@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { errorText, AppError } from '../../shared/error.ts'
 import type { TlsSettings } from '../credentials.ts'
+import { clientMessages } from '../messages.ts'
 
 /** redis-cli's TLS options, with files as paths. */
 export interface TlsFiles {
@@ -18,7 +20,7 @@ export interface TlsFiles {
 }
 
 /** A certificate or key file that cannot be read. The message names it. */
-export class UnreadableFile extends Error {
+export class UnreadableFile extends AppError {
   override readonly name = 'UnreadableFile'
 }
 
@@ -56,7 +58,7 @@ function certificatesIn(folder: string): string[] {
   const found = [/^[0-9a-f]{8}\.\d+$/, /\.(pem|crt|cer)$/i]
     .map((form) => names.filter((name) => form.test(name)))
     .find((some) => some.length > 0)
-  if (found === undefined) throw new UnreadableFile(`There is no certificate in ${folder}`)
+  if (found === undefined) throw new UnreadableFile(clientMessages.noCertificateInFolder(folder))
   return found.map((name) => join(folder, name))
 }
 
@@ -68,6 +70,6 @@ function reading<T>(path: string, read: () => T): T {
   try {
     return read()
   } catch (error) {
-    throw new UnreadableFile(`Cannot read ${path}: ${error instanceof Error ? error.message : String(error)}`)
+    throw new UnreadableFile(clientMessages.unreadableFile(path, errorText(error)))
   }
 }

@@ -3,6 +3,7 @@ import { connect, type TLSSocket } from 'node:tls'
 import { ConnectFailure, failureOfError } from '../connect-failure.ts'
 import type { TlsSettings } from '../credentials.ts'
 import type { NodeAddress } from '../../shared/address.ts'
+import { clientMessages } from '../messages.ts'
 import { opened, type NodeStream } from './node-stream.ts'
 import { tlsContext } from './tls-context.ts'
 
@@ -40,6 +41,6 @@ export async function secured(
 function tlsFailure(error: unknown, address: NodeAddress): unknown {
   if (!(error instanceof Error)) return error
   if (error instanceof ConnectFailure && (error.reason === 'timeout' || error.reason === 'tls')) return error
-  const { detail } = failureOfError(error, address)
-  return new ConnectFailure('tls', address, detail.startsWith('TLS: ') ? detail : `TLS: ${detail}`)
+  const { reason, detail } = failureOfError(error, address)
+  return new ConnectFailure('tls', address, reason === 'tls' ? detail : clientMessages.tls(detail))
 }

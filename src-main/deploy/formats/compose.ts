@@ -2,6 +2,7 @@ import { DeployRefusal } from '../blueprint.ts'
 import type { DeployFile } from '../deploy-data.ts'
 import { type Deployment, DOCKER_GATEWAY } from '../deployment.ts'
 import type { ExportedFile } from '../export-data.ts'
+import { deployMessages } from '../messages.ts'
 import type { PlannedNode } from '../placement.ts'
 import { cliScript, probeScript, startNodeScript, THROUGH_ENTRYPOINT } from '../scripts/node-scripts.ts'
 import { restartScript } from '../scripts/restart-script.ts'
@@ -28,9 +29,12 @@ export function composeFiles(deployment: Deployment): ExportedFile[] {
   )
   if (inside !== undefined)
     throw new DeployRefusal(
-      `${inside} is in a network that the containers get (${Object.values(SUBNETS)
-        .map((subnet) => `${subnet}.0/24`)
-        .join(', ')}), so they could not reach it. Give another address.`,
+      deployMessages.addressInSubnet(
+        inside,
+        Object.values(SUBNETS)
+          .map((subnet) => `${subnet}.0/24`)
+          .join(', '),
+      ),
     )
   const first = serviceName(nodes[0]!)
   return machineFiles(deployment, {
@@ -62,8 +66,7 @@ export function composeFiles(deployment: Deployment): ExportedFile[] {
 }
 
 function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFile[] {
-  if (own.length > MAX_NODES)
-    throw new DeployRefusal(`A compose file is for one machine, and takes at most ${MAX_NODES} nodes.`)
+  if (own.length > MAX_NODES) throw new DeployRefusal(deployMessages.tooManyForCompose(MAX_NODES))
   const addressOf =
     deployment.hosts.length > 1 ? hostAddress : ({ port }: PlannedNode): string => `$ANNOUNCE_IP:${port}`
   return [

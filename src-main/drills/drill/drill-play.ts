@@ -3,6 +3,7 @@ import type { Fault } from '../../sandbox/faults/fault-data.ts'
 import { HOST } from '../../sandbox/host.ts'
 import { makeChange } from '../../trib/api.ts'
 import type { Check, DrillStep, Operation, RunReport } from '../drill-data.ts'
+import { drillMessages } from '../messages.ts'
 import { ExampleKeys } from '../stage/example-keys.ts'
 import type { Play } from '../stage/play.ts'
 import { changeRequestOf, SlotMove } from '../stage/slot-move.ts'
@@ -149,7 +150,7 @@ export class DrillPlay implements Play {
       MAX_WAIT_MINUTES * 60_000,
       notice.everyMs,
     )
-    if (who === undefined) throw new RunFailure(`nobody has done this step for ${MAX_WAIT_MINUTES} minutes`)
+    if (who === undefined) throw new RunFailure(drillMessages.stepNotDone(MAX_WAIT_MINUTES))
     return who === 'user'
   }
 

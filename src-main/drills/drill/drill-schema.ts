@@ -1,5 +1,8 @@
 import * as v from 'valibot'
 import { FAULT_AMOUNTS } from '../../sandbox/faults/fault-check.ts'
+import { sharedMessages } from '../../shared/messages.ts'
+import { toIssueMessage } from '../../shared/schema-message.ts'
+import { drillMessages } from '../messages.ts'
 
 /* What a drill's file may say. Each message completes a sentence that begins with the name of the field. */
 
@@ -8,12 +11,15 @@ const DURATION = /^(-?\d+(?:\.\d+)?) ?(ms|s|min|h)$/
 const TEN_MINUTES_MS = 600_000
 
 function whole(least: number, most: number) {
-  const message = `must be a whole number from ${least} to ${most}`
+  const message = toIssueMessage(sharedMessages.needsWholeNumber(least, most))
   return v.pipe(v.number(message), v.integer(message), v.minValue(least, message), v.maxValue(most, message))
 }
 
 function duration(leastMs: number, mostMs: number) {
-  const [form, range] = ['must be a time such as 500ms or 2s', `must be from ${leastMs} to ${mostMs} ms`]
+  const [form, range] = [
+    toIssueMessage(drillMessages.needsTime),
+    toIssueMessage(drillMessages.needsTimeInRange(leastMs, mostMs)),
+  ]
   const inMs = (time: number | string): number => {
     const [, amount, unit = ''] = DURATION.exec(String(time)) ?? []
     return Math.round(typeof time === 'number' ? time : Number(amount) * (UNITS_MS[unit] ?? NaN))
@@ -28,16 +34,16 @@ function duration(leastMs: number, mostMs: number) {
 }
 
 const text = v.pipe(
-  v.string('must be a text'),
-  v.nonEmpty('must be a text'),
-  v.maxLength(2000, 'must have at most 2000 characters'),
+  v.string(toIssueMessage(drillMessages.needsText)),
+  v.nonEmpty(toIssueMessage(drillMessages.needsText)),
+  v.maxLength(2000, toIssueMessage(drillMessages.tooManyChars(2000))),
 )
 const words = v.pipe(
   v.unknown(),
   v.transform((given) => (typeof given === 'object' ? given : { en: given })),
   v.strictObject({ en: text, zh: v.optional(text) }),
 )
-const NODE_FORM = 'must name a node, such as A for the first primary or A1 for its first replica'
+const NODE_FORM = toIssueMessage(drillMessages.needsNode)
 const node = v.pipe(v.string(NODE_FORM), v.regex(/^[A-Z][1-9]?$/, NODE_FORM))
 const nodes = v.pipe(
   v.unknown(),
@@ -55,17 +61,25 @@ const expectation = v.variant(
     v.strictObject({ that: v.literal('lost-writes'), atMost: whole(0, 1_000_000_000) }),
     v.strictObject({ that: v.literal('outage'), atMost: duration(0, TEN_MINUTES_MS) }),
   ],
-  'must be one of serves, healthy, refuses, primary, replica, lost-writes, outage',
+  toIssueMessage(sharedMessages.needsOneOf('serves, healthy, refuses, primary, replica, lost-writes, outage')),
 )
 
 const common = {
   say: v.optional(words),
   expect: v.optional(
-    v.pipe(v.array(expectation, 'must be a list'), v.maxLength(20, 'must have at most 20 entries')),
+    v.pipe(
+      v.array(expectation, toIssueMessage(drillMessages.needsList)),
+      v.maxLength(20, toIssueMessage(drillMessages.tooManyEntries(20))),
+    ),
     [],
   ),
 }
-const links = { ...common, nodes, from: v.optional(nodes), oneWay: v.optional(v.boolean('must be true or false')) }
+const links = {
+  ...common,
+  nodes,
+  from: v.optional(nodes),
+  oneWay: v.optional(v.boolean(toIssueMessage(drillMessages.needsBoolean))),
+}
 const { slow, lossy, 'clock-jump': jump } = FAULT_AMOUNTS
 
 const step = v.variant(
@@ -87,7 +101,7 @@ const step = v.variant(
     v.strictObject({ do: v.literal('wait'), for: duration(1, TEN_MINUTES_MS), ...common }),
     v.strictObject({ do: v.optional(v.literal('nothing')), ...common }),
   ],
-  'must be a fault, or one of reshard, finish-reshard, failover, wait',
+  toIssueMessage(drillMessages.needsAction('reshard, finish-reshard, failover, wait')),
 )
 
 export const drillSchema = v.strictObject({
@@ -103,9 +117,9 @@ export const drillSchema = v.strictObject({
     {},
   ),
   steps: v.pipe(
-    v.array(step, 'must be a list'),
-    v.nonEmpty('must have at least one step'),
-    v.maxLength(200, 'must have at most 200 steps'),
+    v.array(step, toIssueMessage(drillMessages.needsList)),
+    v.nonEmpty(toIssueMessage(drillMessages.needsStep)),
+    v.maxLength(200, toIssueMessage(drillMessages.tooManySteps(200))),
   ),
 })
 

@@ -1,5 +1,6 @@
 import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import type { ReshardingPhase, RunReport, RunSettings } from '../drill-data.ts'
+import { drillMessages } from '../messages.ts'
 import type { ExampleClient } from '../stage/example-client.ts'
 import { ExampleKeys } from '../stage/example-keys.ts'
 import { errorWordOf } from '../stage/node-links.ts'
@@ -77,7 +78,7 @@ export class ReshardingPlay implements Play {
     this.#enter('before')
     const working = Array.from({ length: CONNECTIONS }, (_, lane) => this.#work(stage, client, keys, lane))
     await Promise.all([this.#moveSlots(stage, from!, to!).finally(() => this.#enter(undefined)), ...working])
-    this.#wrongKeys = await stage.await('the keys can be read', () => keys.countWrong())
+    this.#wrongKeys = await stage.await(drillMessages.keysReadable, () => keys.countWrong())
   }
 
   async #moveSlots(stage: Stage, from: number, to: number): Promise<void> {

@@ -2,6 +2,7 @@ import { keySlot } from '../../shared/key-slot.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { SlotTable } from '../../client/router/slot-table.ts'
 import { HOST } from '../../sandbox/host.ts'
+import { drillMessages } from '../messages.ts'
 import { type Command, isAccepted } from './node-links.ts'
 import { RunFailure, type Stage } from './stage.ts'
 
@@ -45,7 +46,7 @@ export class ExampleKeys {
       (index) => ['SET', this.nameOf(index), this.valueOf(index)],
       () => true,
     )
-    if (refused === undefined) throw new RunFailure('the cluster did not take the example keys')
+    if (refused === undefined) throw new RunFailure(drillMessages.keysNotTaken)
   }
 
   /** How many keys are gone or have another value; undefined if not all can be read. */

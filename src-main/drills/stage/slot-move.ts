@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { HOST } from '../../sandbox/host.ts'
 import { type ChangeRequest, DEFAULT_MOVE_SETTINGS, makeChange, resumeOperation, TribRefusal } from '../../trib/api.ts'
+import { drillMessages } from '../messages.ts'
 import type { Stage } from './stage.ts'
 
 /** What trib needs to change the stage's cluster. Its journals lie with the sandbox, and go with it. */
@@ -48,7 +49,7 @@ export class SlotMove {
 
   /** Resolves when the first keys have moved. @throws TribRefusal if none will */
   async untilUnderWay(): Promise<void> {
-    await this.#stage.await('slots move', () => this.#hasMovedKeys || this.#hasEnded)
+    await this.#stage.await(drillMessages.slotsMove, () => this.#hasMovedKeys || this.#hasEnded)
     const failure = this.#hasMovedKeys ? undefined : await this.ended
     if (failure !== undefined) throw failure
   }

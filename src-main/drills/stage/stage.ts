@@ -6,7 +6,10 @@ import { untilAgreed } from '../../sandbox/modes/agreement.ts'
 import { SandboxRefusal } from '../../sandbox/refusal.ts'
 import type { Sandbox } from '../../sandbox/sandbox.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
+import { AppError } from '../../shared/error.ts'
+import type { Message } from '../../shared/message.ts'
 import type { ClientHabit } from '../drill-data.ts'
+import { drillMessages } from '../messages.ts'
 import type { ExampleClient } from './example-client.ts'
 import { type Command, errorWordOf, NodeLinks } from './node-links.ts'
 
@@ -24,7 +27,7 @@ export interface CastShard {
 }
 
 /** A run could not go on. The message says why. */
-export class RunFailure extends Error {
+export class RunFailure extends AppError {
   override readonly name = 'RunFailure'
 }
 
@@ -68,7 +71,7 @@ export class Stage {
 
   /** The shards in the order of their slots, once each replica is getting its primary's writes. */
   async cast(): Promise<CastShard[]> {
-    const lines = await this.await('the nodes answer', async () =>
+    const lines = await this.await(drillMessages.nodesAnswer, async () =>
       this.links.beliefs(this.ports[0]!).then((beliefs) => beliefs.length > 0 && beliefs),
     )
     const shards = lines
@@ -95,7 +98,7 @@ export class Stage {
       ['WAIT', String(replicas.length), '500'],
     ]
     await this.await(
-      `the replicas of ${primary} follow it`,
+      drillMessages.replicasFollow(primary),
       async () => Number(replyBytes((await this.links.pipeline(primary, commands))?.[2])) >= replicas.length,
     )
   }
@@ -103,8 +106,8 @@ export class Stage {
   /** Sends a command to every node. @throws RunFailure */
   async tellAll(...command: Command): Promise<void> {
     for (const port of this.ports) {
-      const reply = await this.await(`node ${port} answers`, () => this.links.send(port, ...command))
-      if (errorWordOf(reply) !== undefined) throw new RunFailure(`node ${port} refused ${command.join(' ')}`)
+      const reply = await this.await(drillMessages.nodeAnswers(port), () => this.links.send(port, ...command))
+      if (errorWordOf(reply) !== undefined) throw new RunFailure(drillMessages.refused(port, command.join(' ')))
     }
   }
 
@@ -144,13 +147,13 @@ export class Stage {
 
   /** The same for what must happen. @throws RunFailure */
   async await<T>(
-    what: string,
+    what: Message,
     ask: () => T | false | undefined | Promise<T | false | undefined>,
     everyMs?: number,
   ): Promise<T> {
     const timeoutMs = TIMEOUT_MS + 6 * this.nodeTimeoutMs
     const answer = await this.until(ask, timeoutMs, everyMs)
-    if (answer === undefined) throw new RunFailure(`waited ${Math.round(timeoutMs / 1000)} s in vain until ${what}`)
+    if (answer === undefined) throw new RunFailure(drillMessages.waitedInVain(Math.round(timeoutMs / 1000), what))
     return answer
   }
 

@@ -1,4 +1,5 @@
 import type { RunReport, RunSettings } from '../drill-data.ts'
+import { drillMessages } from '../messages.ts'
 import type { Play } from '../stage/play.ts'
 import { RunFailure, type Stage } from '../stage/stage.ts'
 import { Stopwatch } from './stopwatch.ts'
@@ -25,11 +26,14 @@ export class StopwatchPlay implements Play {
     // In a new cluster all nodes ping in step. A real fault comes at any moment between two pings.
     await stage.sleep(Math.random() * Math.min(stage.nodeTimeoutMs / 2, 1000))
     const stopwatch = (this.#stopwatch = await Stopwatch.arm(stage, primary, [primary]))
-    if (stopwatch === undefined) throw new RunFailure(`node ${primary} is no primary with a replica any more`)
+    if (stopwatch === undefined) throw new RunFailure(drillMessages.noReplicaLeft(primary))
     const faultAtMs = performance.now()
     await stage.sandbox.inject({ kind: this.#fault, ports: [primary] })
     try {
-      await Promise.all([stopwatch.run(faultAtMs), stage.await('a replica takes over', () => stopwatch.hasEnded)])
+      await Promise.all([
+        stopwatch.run(faultAtMs),
+        stage.await(drillMessages.someReplicaTakesOver, () => stopwatch.hasEnded),
+      ])
     } finally {
       stopwatch.stop()
     }

@@ -1,5 +1,6 @@
 import { replyBytes } from '../../resp/reply-value.ts'
 import type { RunReport, RunSettings, WriteLossOutcome, WriteLossReport } from '../drill-data.ts'
+import { drillMessages } from '../messages.ts'
 import type { Play } from '../stage/play.ts'
 import type { Stage } from '../stage/stage.ts'
 import type { Write } from '../stage/write.ts'
@@ -80,7 +81,7 @@ export class WriteLossPlay implements Play {
       replicated: this.#replicated,
       ...recovery,
     }
-    const results = await stage.await('the lists can be read', () => writers.readBack())
+    const results = await stage.await(drillMessages.listsReadable, () => writers.readBack())
     this.#lost = new Set(
       results.filter(({ write, isThere }) => write.isAcknowledged && !isThere).map(({ write }) => write),
     )
@@ -149,7 +150,7 @@ export class WriteLossPlay implements Play {
     const stage = this.#stage
     if (fault !== 'restart-empty') {
       await stage.await(
-        'the replica takes over',
+        drillMessages.replicaTakesOver,
         async () => (await stage.links.myself(this.#replica))?.role === 'primary',
       )
       this.#note('promoted')
@@ -166,7 +167,7 @@ export class WriteLossPlay implements Play {
     if (fault !== 'minority-cut') await stage.sandbox.inject({ kind: 'restart-empty', ports: [this.#primary] })
     let toMs: number | undefined
     await stage.await(
-      'the cluster is whole again',
+      drillMessages.clusterWhole,
       async () => {
         const isHealthy = await stage.isHealthy()
         if ((await stage.links.myself(this.#primary))?.role === 'replica') toMs ??= performance.now()

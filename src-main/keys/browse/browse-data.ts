@@ -1,3 +1,4 @@
+import type { Message } from '../../shared/message.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import type { WalkProgress } from '../walk/walk-data.ts'
 
@@ -49,5 +50,5 @@ export interface KeyFacts {
   /** -1 if it doesn't expire. */
   readonly ttlMs: number | undefined
   readonly sizeBytes: number | undefined
-  readonly failure: string | undefined
+  readonly failure: Message | undefined
 }

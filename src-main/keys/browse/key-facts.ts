@@ -1,3 +1,4 @@
+import { errorReplyText } from '../../client/local-error.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { displayText } from '../../shared/quoting/display-text.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
@@ -22,7 +23,7 @@ export async function factsOfKeys(cluster: ClusterConnections, names: readonly s
       type: typeName === undefined ? undefined : displayText(typeName, MAX_TYPE_CHARS).text,
       ttlMs: numberOf(ttl),
       sizeBytes: numberOf(size),
-      failure: type.type === 'error' ? displayText(type.message, MAX_FAILURE_CHARS).text : undefined,
+      failure: type.type === 'error' ? errorReplyText(type, MAX_FAILURE_CHARS) : undefined,
     }
   })
 }

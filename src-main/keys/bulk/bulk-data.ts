@@ -1,3 +1,4 @@
+import type { Message } from '../../shared/message.ts'
 import type { Keyspace, NodeLabel } from '../../topology/connections/connections-data.ts'
 import type { KeyFilter, WalkProgress } from '../walk/walk-data.ts'
 
@@ -46,14 +47,14 @@ export interface Problem {
   readonly key: string | undefined
   readonly line: number | undefined
   readonly node: NodeLabel | undefined
-  readonly reason: string
+  readonly reason: Message
 }
 
 /** Something about the job as a whole. */
 export interface Remark {
-  readonly text: string
+  readonly text: Message
   readonly node?: NodeLabel | undefined
-  readonly detail?: string | undefined
+  readonly detail?: Message | undefined
   /** The first keys that it is about, as `exactText` writes them. */
   readonly keys?: readonly string[] | undefined
   /** Whether the job is incomplete because of it. */
@@ -100,11 +101,11 @@ export interface BulkPreview {
 export interface FilePreview {
   readonly doneShare: number
   readonly badCount: number
-  readonly firstBad: readonly { readonly line: number; readonly reason: string }[]
+  readonly firstBad: readonly { readonly line: number; readonly reason: Message }[]
   /** What shows that keys are missing in the file. */
-  readonly flaw: string | undefined
+  readonly flaw: Message | undefined
   /** Why the file can't be imported at all. */
-  readonly refusal: string | undefined
+  readonly refusal: Message | undefined
   /** Undefined for JSON Lines. */
   readonly columns: TableColumns | undefined
   /** When the export was made, if the file says so. */

@@ -1,8 +1,10 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
+import { bulkMessages } from '../messages/bulk.ts'
 import type { KeyFilter, WalkProgress } from '../walk/walk-data.ts'
 import { type Command, type Delivery, undone } from './retrying-sender.ts'
 import type { Job } from './job.ts'
+import { isServerError } from './replies.ts'
 import type { Result } from './trouble.ts'
 import { WipeWatch } from './wipe-watch.ts'
 
@@ -26,7 +28,7 @@ export async function deleteKeys(job: Job, filter: KeyFilter): Promise<void> {
   await wipes.stopIfSwapped()
   job.remarkOnMoves(checked)
   if (checked.shards.some(({ foundCount }) => foundCount > 0))
-    job.remark({ text: 'A last scan found keys that still match.', isGap: true })
+    job.remark({ text: bulkMessages.stillMatching, isGap: true })
   if (job.isFlawless) await job.remarkOnShakenNodes(job.reader)
 }
 
@@ -76,8 +78,8 @@ class Change {
     const deliveries = await writer.deliver(keys.map((key) => ({ key, commands: [this.#commandFor(key)] })))
     const again = keys.filter((key, index) => {
       const delivery = deliveries[index]!
-      if (usedScript && NO_SCRIPTS.test(delivery.failure ?? '')) this.#doWithoutScript()
-      else if (usedUnlink && NO_UNLINK.test(delivery.failure ?? '')) this.#words = ['DEL']
+      if (usedScript && isServerError(delivery.failure, NO_SCRIPTS)) this.#doWithoutScript()
+      else if (usedUnlink && isServerError(delivery.failure, NO_UNLINK)) this.#words = ['DEL']
       else return void ledger.record(key, writer.labelOf(delivery.at), this.#resultOf(delivery))
       return true
     })
@@ -94,7 +96,7 @@ class Change {
   #doWithoutScript(): void {
     this.#usesScript = false
     this.#job.remark({
-      text: 'Scripts are not allowed here, so type and expiry were looked at a moment before each key was changed.',
+      text: bulkMessages.checkedWithoutScript,
       isGap: false,
     })
   }
@@ -103,8 +105,8 @@ class Change {
     const answer = replyBytes(delivery.replies[0])
     if (answer === '1') return { outcome: 'done' }
     if (answer === '0')
-      return this.#words[0] === 'PERSIST' ? undone(delivery, 'it has no expiry, or is gone') : { outcome: 'gone' }
-    if (answer === '-1') return undone(delivery, 'it has changed and no longer matches')
-    return undone({ ...delivery, failure: delivery.failure ?? 'the reply makes no sense' })
+      return this.#words[0] === 'PERSIST' ? undone(delivery, bulkMessages.noExpiry) : { outcome: 'gone' }
+    if (answer === '-1') return undone(delivery, bulkMessages.noLongerMatches)
+    return undone({ ...delivery, failure: delivery.failure ?? bulkMessages.badReply })
   }
 }

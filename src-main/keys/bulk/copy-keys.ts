@@ -1,12 +1,15 @@
 import type { Bytes } from '../../shared/bytes.ts'
+import { hasCode, type Message } from '../../shared/message.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
+import { bulkMessages } from '../messages/bulk.ts'
 import type { BulkOrder } from './bulk-data.ts'
 import { isDraft } from './draft.ts'
 import type { Job } from './job.ts'
 import { KeyReader, type KeySink } from './key-reader.ts'
-import { DUMP_REFUSED, type KeyWriter, type WriteResult } from './key-writer.ts'
+import type { KeyWriter, WriteResult } from './key-writer.ts'
 import type { Piece } from './piece.ts'
+import { isServerError } from './replies.ts'
 import { scanToRead } from './source-remarks.ts'
 import type { Result } from './trouble.ts'
 import { withCheckedWrites, type WriteCheck } from './write-check.ts'
@@ -72,7 +75,7 @@ class Copy {
     if (refused.length > 0) {
       this.#usesDumps = false
       this.#job.remark({
-        text: 'DUMP and RESTORE don’t work between these servers, so values were copied element by element.',
+        text: bulkMessages.copiedByElements,
         isGap: false,
       })
       await this.#reader.read(refused, this.#sink(record))
@@ -131,15 +134,15 @@ class Copy {
   }
 
   /** The names alone keep copies apart from what is copied, so this holds for any number of keys and for a second run. */
-  #whyNot(key: Bytes): string | undefined {
-    if (!key.startsWith(this.#oldPrefix)) return 'its name does not begin with the old prefix'
+  #whyNot(key: Bytes): Message | undefined {
+    if (!key.startsWith(this.#oldPrefix)) return bulkMessages.lacksOldPrefix
     if (!this.#isSamePlace) return undefined
     if (this.#newPrefix.startsWith(this.#oldPrefix))
-      return key.startsWith(this.#newPrefix) ? 'its name has the new prefix already' : undefined
-    return this.#newName(key).startsWith(this.#oldPrefix) ? 'its copy would have the old prefix too' : undefined
+      return key.startsWith(this.#newPrefix) ? bulkMessages.hasNewPrefix : undefined
+    return this.#newName(key).startsWith(this.#oldPrefix) ? bulkMessages.keepsOldPrefix : undefined
   }
 }
 
-function refusesDumps({ outcome, reason = '' }: Result): boolean {
-  return outcome === 'failed' && (reason === DUMP_REFUSED || NO_DUMPS.test(reason))
+function refusesDumps({ outcome, reason }: Result): boolean {
+  return outcome === 'failed' && (hasCode(reason, bulkMessages.dumpRefused) || isServerError(reason, NO_DUMPS))
 }

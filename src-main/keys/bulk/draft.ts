@@ -2,6 +2,8 @@ import { randomUUID } from 'node:crypto'
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import { replyBytes, replyItems } from '../../resp/reply-value.ts'
+import { english, type Message } from '../../shared/message.ts'
+import { bulkMessages } from '../messages/bulk.ts'
 import { LENGTH_COMMANDS } from '../values/key-head.ts'
 import type { Command, Delivery, KeyRequest } from './retrying-sender.ts'
 import { fillCommands, lossesWithout, type StreamFeature } from './fill-commands.ts'
@@ -18,7 +20,6 @@ export interface Extent {
   readonly fieldExpiries: readonly number[]
 }
 
-export const PART_LOST = 'a part of its value was lost on the node while it was written'
 /** A draft that nobody finishes goes away by itself. */
 export const DRAFT_TTL_MS = String(60 * 60 * 1000)
 /** To find an ending that keeps the slot, some 16,000 names are hashed. */
@@ -71,17 +72,16 @@ export class Draft implements Extent {
   }
 
   /** Takes the answer to the last request. A full node may have evicted the draft, and a replica that took over may lack parts. @returns what is wrong */
-  confirm({ failure, replies, answeredAtMs }: Delivery): string | undefined {
+  confirm({ failure, replies, answeredAtMs }: Delivery): Message | undefined {
     const { value, commands } = this.#sent!
     const repliesTo = (...names: readonly unknown[]): Delivery['replies'] =>
       replies.filter((_, index) => names.includes(commands[index]![0]))
-    if (isUnknownCommand(failure) && /hpexpire/i.test(failure!))
-      return 'some of its fields expire, which the target can’t do (it takes Redis 7.4 or Valkey 9)'
+    if (isUnknownCommand(failure) && /hpexpire/i.test(english(failure!))) return bulkMessages.fieldExpiryUnsupported
     if (failure !== undefined) return failure
     const length = Number(replyBytes(replies.at(-1)))
     if (value.form === 'dump') {
       this.length = undefined
-      return length === 1 ? undefined : PART_LOST
+      return length === 1 ? undefined : bulkMessages.partLost
     }
     // A scan may give a member twice, so for those types the server says how many were new.
     this.length = this.length! + (countOf(value) ?? Number(replyBytes(repliesTo('HSET', 'SADD', 'ZADD')[0]) ?? 0))
@@ -93,7 +93,7 @@ export class Draft implements Extent {
     ])
     return length === this.length || (length < this.length && length >= leastLength(this, answeredAtMs))
       ? undefined
-      : PART_LOST
+      : bulkMessages.partLost
   }
 
   /** The rename follows the last change of the expiry in one pipeline, so a refusal of that change has to show before. */

@@ -3,6 +3,7 @@ import { formatAddress, sameAddress } from '../../shared/address.ts'
 import { readDatabases } from '../../topology/connections/databases.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { Databases, NodeLabel } from '../../topology/connections/connections-data.ts'
+import { bulkMessages } from '../messages/bulk.ts'
 import { ask, wholeIn } from './ask.ts'
 import type { NodeMemory } from './bulk-data.ts'
 import type { Job } from './job.ts'
@@ -78,11 +79,11 @@ export class EvictionWatch {
     const missingCount = this.countsKeys ? keyCountOf(this.#before) + addedCount - keyCountOf(after) : NaN
     if (Number.isNaN(missingCount))
       return this.#job.remark({
-        text: 'It could not be checked whether the target evicted other keys, since INFO did not tell.',
+        text: bulkMessages.evictionsUnchecked,
         isGap: true,
       })
     this.#job.remark({
-      text: 'INFO did not tell whether the target evicted other keys, so only their number was compared.',
+      text: bulkMessages.onlyCountCompared,
       isGap: false,
     })
     this.#job.findings.add('fewerKeys', undefined, Math.max(0, missingCount) + (await this.#missingElsewhere()))
@@ -94,7 +95,7 @@ export class EvictionWatch {
     const [before, after] = [this.#databases!, await readDatabases(cluster)]
     if (!before.isCounted || !after.isCounted) {
       this.#job.remark({
-        text: 'Without INFO and SELECT it can’t be checked whether the target evicted keys of its other databases.',
+        text: bulkMessages.otherDatabasesUnchecked,
         isGap: true,
       })
       return 0
@@ -116,7 +117,7 @@ export class EvictionWatch {
     if (evictedCount === undefined || before === undefined || evictedCount < before) return undefined
     if (evictedCount > before)
       this.#job.remark({
-        text: `Keys that this primary evicted during the job, since its memory was full: ${(evictedCount - before).toLocaleString('en-US')}.`,
+        text: bulkMessages.targetEvicted((evictedCount - before).toLocaleString('en-US')),
         node,
         isGap: true,
       })

@@ -3,6 +3,7 @@ import { keySlot } from '../../shared/key-slot.ts'
 import { formatAddress } from '../../shared/address.ts'
 import { BYTE_ORDER_MARK, type Cell, csvLine } from '../../shared/csv.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
+import { fileMessages } from '../messages/file.ts'
 import type { BulkOrder } from './bulk-data.ts'
 import { isDraft } from './draft.ts'
 import type { ExportFile } from './export-file.ts'
@@ -19,7 +20,6 @@ import { KeyTrouble } from './trouble.ts'
 
 /** Excel cuts a cell after 32,767 characters. */
 const MAX_CELL_CHARS = 32_767
-const TOO_LARGE = 'its value is too large for a cell of a spreadsheet (JSON Lines has no such limit)'
 
 export async function exportKeys(
   job: Job,
@@ -84,7 +84,7 @@ function linesSink(job: Job, file: ExportFile, node: NodeLabel): KeySink {
           return [{ key: piece.key, text: lineOfPiece(piece) }]
         } catch (error) {
           if (!(error instanceof KeyTrouble)) throw error
-          ledger.record(piece.key, node, { outcome: 'failed', reason: error.message })
+          ledger.record(piece.key, node, { outcome: 'failed', reason: error.text })
           return []
         }
       })
@@ -127,7 +127,11 @@ function tableSink(job: Job, file: ExportFile, node: NodeLabel): KeySink {
     ])
     for (const each of keys) if ('value' in each) noteLosses(job, each)
     for (const { key, cell } of rows)
-      ledger.record(key, node, cell === undefined ? { outcome: 'failed', reason: TOO_LARGE } : { outcome: 'done' })
+      ledger.record(
+        key,
+        node,
+        cell === undefined ? { outcome: 'failed', reason: fileMessages.tooLargeForCell } : { outcome: 'done' },
+      )
   }
   return {
     miss: (key, result) => ledger.record(key, node, result),

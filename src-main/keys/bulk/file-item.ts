@@ -1,4 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
+import type { Message } from '../../shared/message.ts'
+import { fileMessages } from '../messages/file.ts'
 import type { TableColumns } from './bulk-data.ts'
 import type { Piece } from './piece.ts'
 
@@ -13,14 +15,14 @@ export const CSV_LEFT_OUT = '[Slotscope left out this value: too large for a cel
 export type FileItem =
   /** `hasQuotes`: its name or value would be another if the file were an export. */
   | { readonly line: number; readonly piece: Piece; readonly hasQuotes?: boolean }
-  | { readonly line: number; readonly bad: string; readonly key?: Bytes | undefined }
+  | { readonly line: number; readonly bad: Message; readonly key?: Bytes | undefined }
   | { readonly line: number; readonly repeatsHeader: true }
-  | { readonly flaw: string }
+  | { readonly flaw: Message }
   /** What the header says. */
   | { readonly columns: TableColumns }
   | { readonly madeAtMs: number }
   /** Where the export was made, unless in database 0 without a Sentinel group. */
-  | { readonly origin: string }
+  | { readonly origin: Message }
 
 /** Reads one format. @throws BulkRefusal if the rest of the file can't be read */
 export interface ItemParser {
@@ -28,7 +30,7 @@ export interface ItemParser {
 }
 
 export const FLAWS = {
-  cut: 'The file is cut off: the end of the export is missing.',
-  incomplete: 'The export that made this file was incomplete.',
-  miscounted: 'The file has more or fewer keys than its export wrote.',
+  cut: fileMessages.exportCut,
+  incomplete: fileMessages.exportIncomplete,
+  miscounted: fileMessages.exportMiscounted,
 } as const

@@ -1,5 +1,7 @@
 import type { Bytes } from '../../shared/bytes.ts'
+import type { Message } from '../../shared/message.ts'
 import { textFromBytes } from '../../shared/text.ts'
+import { bulkMessages } from '../messages/bulk.ts'
 import type { Remark } from './bulk-data.ts'
 import type { FileItem } from './file-item.ts'
 import { type Ledger, shownName } from './ledger.ts'
@@ -7,36 +9,36 @@ import type { Value } from './piece.ts'
 
 /** What makes a job incomplete. */
 const GAPS = {
-  lostKeys: 'Keys that were evicted or deleted after they were written',
-  alteredKeys: 'Keys that had another type, length or expiry when they were read back',
-  uncheckedKeys: 'Keys that were written, but could not be read back',
-  fewerKeys: 'Keys that are missing in the target’s count, whether evicted, expired or deleted',
-  unchangedExpiries: 'Keys that a last scan found without the change of their expiry',
-  unreadable: 'Keys that an import would not find in the saved file',
-  unfitNames: 'Keys that were not copied, since their names don’t fit the prefixes',
-  repeatedKeys: 'Lines that repeat an earlier key, of which only one value is kept',
-  deletedPending: 'Pending entries of streams that were left out, since their messages are deleted',
-  releasedPending: 'Entries released by XNACK that now belong to the consumer "", since the target has no XNACK',
-  idmpSettings: 'Streams that lost their IDMP settings, since the target has no XCFGSET',
-  idmpIds: 'IDMP ids of streams that were left out, since no command reads them',
+  lostKeys: bulkMessages.lostKeys,
+  alteredKeys: bulkMessages.alteredKeys,
+  uncheckedKeys: bulkMessages.uncheckedKeys,
+  fewerKeys: bulkMessages.fewerKeys,
+  unchangedExpiries: bulkMessages.unchangedExpiries,
+  unreadable: bulkMessages.unreadableKeys,
+  unfitNames: bulkMessages.unfitNames,
+  repeatedKeys: bulkMessages.repeatedKeys,
+  deletedPending: bulkMessages.deletedPending,
+  releasedPending: bulkMessages.releasedPending,
+  idmpSettings: bulkMessages.idmpSettings,
+  idmpIds: bulkMessages.idmpIds,
 } as const
 
 /** What the user should know, although no data is lost by it. */
 const NOTES = {
-  idleTimes: 'Consumers of streams whose idle time begins anew',
-  streamCounters: 'Streams without their counters of added and read entries, which the target does not have',
-  expiredKeys: 'Keys that had expired, and were not written',
-  expiredFields: 'Fields of hashes that had expired, and were not written',
-  restartedExpiries: 'Keys whose TTL counts from the time of the import',
-  blankNames: 'Names that begin or end with a blank, which is kept',
-  quotedCells: 'Rows with a name or value in quotes, which are kept',
-  repeatedHeaders: 'Rows that repeat the header, and are skipped',
+  idleTimes: bulkMessages.idleTimes,
+  streamCounters: bulkMessages.streamCounters,
+  expiredKeys: bulkMessages.expiredKeys,
+  expiredFields: bulkMessages.expiredFields,
+  restartedExpiries: bulkMessages.restartedExpiries,
+  blankNames: bulkMessages.blankNames,
+  quotedCells: bulkMessages.quotedCells,
+  repeatedHeaders: bulkMessages.repeatedHeaders,
 } as const
 
 export type Finding = keyof typeof GAPS | keyof typeof NOTES
 export type Loss = readonly [finding: Finding, count: number]
 
-export const FINDING_TEXTS: Readonly<Record<Finding, string>> = { ...GAPS, ...NOTES }
+export const FINDING_TEXTS: Readonly<Record<Finding, Message>> = { ...GAPS, ...NOTES }
 const MAX_NAMES = 3
 
 export function isGap(finding: Finding): boolean {
@@ -49,7 +51,7 @@ export class Findings {
 
   get remarks(): Remark[] {
     return [...this.#found].map(([finding, { count, keys }]) => ({
-      text: `${FINDING_TEXTS[finding]}: ${count.toLocaleString('en-US')}.`,
+      text: bulkMessages.counted(FINDING_TEXTS[finding], count.toLocaleString('en-US')),
       keys: [...keys],
       isGap: isGap(finding),
     }))

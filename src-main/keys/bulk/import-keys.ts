@@ -1,3 +1,4 @@
+import { fileMessages } from '../messages/file.ts'
 import type { TableColumns } from './bulk-data.ts'
 import type { FileItem } from './file-item.ts'
 import { noteOddities } from './findings.ts'
@@ -80,7 +81,7 @@ class Intake {
       } else if ('repeatsHeader' in item)
         this.#job.ledger.recordLine(item.line, undefined, undefined, {
           outcome: 'skipped',
-          reason: 'it repeats the header',
+          reason: fileMessages.repeatsHeader,
         })
       else if ('flaw' in item) this.#job.remark({ text: item.flaw, isGap: true })
       else if ('columns' in item) this.#takeColumns(item.columns)
@@ -96,15 +97,14 @@ class Intake {
 
   #takeColumns({ ignored }: TableColumns): void {
     this.#isTable = true
-    if (ignored.length > 0)
-      this.#job.remark({ text: `These columns were ignored: ${ignored.join(', ')}`, isGap: false })
+    if (ignored.length > 0) this.#job.remark({ text: fileMessages.columnsIgnored(ignored.join(', ')), isGap: false })
   }
 
   #withExpiries(piece: Piece): Piece {
     if (!this.#restartsExpiries || this.#isTable) return piece
     if (this.#ageMs !== undefined) return putOff(piece, this.#ageMs)
     this.#job.remark({
-      text: 'The file does not say when it was made, so its expiries could not be counted from now.',
+      text: fileMessages.undated,
       isGap: true,
     })
     return piece

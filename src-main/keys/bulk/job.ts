@@ -1,8 +1,11 @@
 import { randomUUID } from 'node:crypto'
 import type { Bytes } from '../../shared/bytes.ts'
 import { sameAddress } from '../../shared/address.ts'
+import { isSameMessage, type Message } from '../../shared/message.ts'
+import { sharedMessages } from '../../shared/messages.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
+import { bulkMessages } from '../messages/bulk.ts'
 import { KeyWalk, type KeyWalkOptions } from '../walk/key-walk.ts'
 import type { KeyFilter, WalkProgress } from '../walk/walk-data.ts'
 import type { BulkOrder, JobReport, NodeTally, Remark } from './bulk-data.ts'
@@ -106,7 +109,7 @@ export class Job {
       await work(this)
     } catch (error) {
       this.remark({
-        text: error instanceof BulkRefusal ? error.message : 'something went wrong inside Slotscope; see its log',
+        text: error instanceof BulkRefusal ? error.text : sharedMessages.internal,
         isGap: true,
       })
       if (!(error instanceof BulkRefusal)) throw error
@@ -114,7 +117,7 @@ export class Job {
       this.#abortOnBreach()
       if (this.ledger.hasForgotten)
         this.remark({
-          text: 'There were too many keys to remember them all, so a key that came twice may be counted twice.',
+          text: bulkMessages.mayCountTwice,
           isGap: false,
         })
       this.ledger.close()
@@ -123,26 +126,28 @@ export class Job {
   }
 
   /** Commands that are on their way still get their answers and are counted. */
-  stop(why?: string): void {
+  stop(why?: Message): void {
     if (this.isOver || this.#isStopped) return
     this.#isStopped = true
     if (why !== undefined) this.remark({ text: why, isGap: true })
     this.#walk?.stop()
   }
 
-  abort(why: string): void {
+  abort(why: Message): void {
     this.#isAborted ||= !this.#isStopped && !this.isOver
     this.stop(why)
   }
 
   isHalted(): boolean {
     this.#abortOnBreach()
-    if (this.options.target?.isReadOnly === true) this.stop('The connection was made read-only.')
+    if (this.options.target?.isReadOnly === true) this.stop(bulkMessages.madeReadOnly)
     return this.#isStopped
   }
 
   remark(remark: Remark): void {
-    if (!this.#remarks.some(({ text, node }) => text === remark.text && node?.nodeId === remark.node?.nodeId))
+    if (
+      !this.#remarks.some(({ text, node }) => isSameMessage(text, remark.text) && node?.nodeId === remark.node?.nodeId)
+    )
       this.#remarks = [...this.#remarks, remark]
   }
 
@@ -155,7 +160,7 @@ export class Job {
       first.haveSlotsMoved && first.shards.every(({ state }) => state === 'done')
         ? await this.#walkOnce({ filter, onKeys })
         : first
-    this.#remarkOnShards(last, 'This primary was not scanned to its end, so it may have more such keys.')
+    this.#remarkOnShards(last, bulkMessages.scanUnfinished)
     return last
   }
 
@@ -174,41 +179,32 @@ export class Job {
     })
     const isNews = ({ node }: WalkProgress['shards'][number]): boolean =>
       !scanned.shards.some((shard) => shard.node.nodeId === node.nodeId && shard.state === 'failed')
-    this.#remarkOnShards(
-      { ...checked, shards: checked.shards.filter(isNews) },
-      'This primary could not be checked afterwards, so the changes may be undone by it or its replica.',
-    )
+    this.#remarkOnShards({ ...checked, shards: checked.shards.filter(isNews) }, bulkMessages.primaryUnchecked)
     return checked
   }
 
   remarkOnMoves({ haveSlotsMoved }: WalkProgress): void {
-    if (haveSlotsMoved) this.remark({ text: 'Slots were moving, so the scan may have missed keys.', isGap: true })
+    if (haveSlotsMoved) this.remark({ text: bulkMessages.slotsMoving, isGap: true })
     const { kind, barred = [] } = this.options.source.topology
     if (kind === 'cluster' && barred.includes('CLUSTER NODES'))
       this.remark({
-        text: 'Without CLUSTER NODES it can’t be checked whether slots were moving, which can hide keys from a scan.',
+        text: bulkMessages.movesUnchecked,
         isGap: true,
       })
   }
 
   /** A primary confirms a write before its replicas have it. */
-  async remarkOnShakenNodes(
-    sender = this.writer,
-    ifReplaced = 'This primary failed or was replaced during the job, so writes that it had confirmed may be lost.',
-  ): Promise<void> {
+  async remarkOnShakenNodes(sender = this.writer, ifReplaced = bulkMessages.primaryReplacedInJob): Promise<void> {
     if (this.isHalted()) return
     for (const { node, why } of await sender.primaryCheck.doubts())
       this.remark({
-        text:
-          why === 'replaced'
-            ? ifReplaced
-            : 'No sentinel answered, so it could not be checked whether this server is still the primary.',
+        text: why === 'replaced' ? ifReplaced : bulkMessages.noSentinelAnswered,
         node,
         isGap: true,
       })
   }
 
-  get #breach(): string | undefined {
+  get #breach(): Message | undefined {
     return this.options.target?.breach ?? this.options.source.breach
   }
 
@@ -230,22 +226,21 @@ export class Job {
     }
   }
 
-  #remarkOnShards({ shards, unservedSlotCount, forbiddenCount }: WalkProgress, ofFailed: string): void {
+  #remarkOnShards({ shards, unservedSlotCount, forbiddenCount }: WalkProgress, ofFailed: Message): void {
     for (const { node, state, failure, restartCount } of shards) {
       if (state === 'failed' || (state === 'stopped' && !this.#isStopped))
         this.remark({ text: ofFailed, node, detail: failure, isGap: true })
       else if (restartCount > 0)
         this.remark({
-          text: 'The scan of this shard began anew here, after a failover or a broken connection.',
+          text: bulkMessages.scanRestarted,
           node,
           detail: failure,
           isGap: false,
         })
     }
-    if (forbiddenCount > 0)
-      this.remark({ text: `Keys that this user may not read were left out: ${forbiddenCount}.`, isGap: true })
+    if (forbiddenCount > 0) this.remark({ text: bulkMessages.forbiddenKeys(forbiddenCount), isGap: true })
     if (unservedSlotCount > 0 || this.options.source.primaries.length === 0)
-      this.remark({ text: 'Some slots have no primary, so nobody could be asked for their keys.', isGap: true })
+      this.remark({ text: bulkMessages.slotsWithoutPrimary, isGap: true })
   }
 
   /** A scan is ahead of the work on the keys that it has found. */

@@ -1,7 +1,9 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import { formatAddress } from '../../shared/address.ts'
+import { hasCode } from '../../shared/message.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
+import { bulkMessages } from '../messages/bulk.ts'
 import { LENGTH_COMMANDS } from '../values/key-head.ts'
 import { type Command, type RetryingSender, type Delivery, reasonOf, tookMs } from './retrying-sender.ts'
 import { type Field, type Piece, PIECE_BYTES, type Value } from './piece.ts'
@@ -18,7 +20,7 @@ import {
   listIn,
   withFieldExpiries,
 } from './replies.ts'
-import { CHANGED, KeyTrouble, type Result } from './trouble.ts'
+import { KeyTrouble, type Result } from './trouble.ts'
 
 /** Gets each key in one of three ways. */
 export interface KeySink {
@@ -85,7 +87,8 @@ export class KeyReader {
     try {
       await sink.takeLarge(sighting, this.#pieces.read(sighting))
     } catch (error) {
-      const hasChanged = error instanceof KeyTrouble && error.outcome === 'failed' && error.message === CHANGED
+      const hasChanged =
+        error instanceof KeyTrouble && error.outcome === 'failed' && hasCode(error.text, bulkMessages.changedInRead)
       if (!hasChanged || !READS.has(sighting.type) || bytesOf(sighting) > MAX_BUSY_BYTES) throw error
       const inParts: KeySink = {
         ...sink,
@@ -114,11 +117,10 @@ export class KeyReader {
           isAsked,
           answeredAtMs,
         } = deliveries[index]!
-        for (const reply of [typeReply, pttl])
-          if (reply?.type === 'error') throw new KeyTrouble(reasonOf(reply.message))
+        for (const reply of [typeReply, pttl]) if (reply?.type === 'error') throw new KeyTrouble(reasonOf(reply))
         const type = bytesIn(typeReply)
         if (type === 'none' && foundAt !== undefined && !isAsked && this.#sender.labelOf(at)?.shard !== foundAt.shard)
-          throw new KeyTrouble('it is on a node that does not serve its slot, so it can’t be read')
+          throw new KeyTrouble(bulkMessages.onWrongNode)
         if (type === 'none') throw new KeyTrouble('', 'gone')
         return [
           {
@@ -218,7 +220,7 @@ export class KeyReader {
     const lacksCommand = hpttl?.type === 'error' && isUnknownCommand(hpttl.message)
     const failed = (lacksCommand ? replies : delivery.replies).find((reply) => reply.type === 'error')
     if (failed !== undefined)
-      throw new KeyTrouble(failed.message.startsWith('WRONGTYPE') ? CHANGED : reasonOf(failed.message))
+      throw new KeyTrouble(failed.message.startsWith('WRONGTYPE') ? bulkMessages.changedInRead : reasonOf(failed))
     if (lacksCommand) this.#withoutFieldExpiry.add(formatAddress(delivery.at!))
     const reading = { ...delivery, replies, failure: undefined }
     const now = wholePieceOf(before.key, 'hash', reading, 'hash')
@@ -319,5 +321,5 @@ function unlessMissed<T>(key: Bytes, sink: KeySink, read: () => T[]): T[] {
 
 function resultOf(error: unknown): Result {
   if (!(error instanceof KeyTrouble)) throw error
-  return { outcome: error.outcome, reason: error.message }
+  return { outcome: error.outcome, reason: error.text }
 }

@@ -1,26 +1,22 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import { formatAddress } from '../../shared/address.ts'
+import type { Message } from '../../shared/message.ts'
+import { bulkMessages } from '../messages/bulk.ts'
 import { type RetryingSender, type Delivery, type KeyRequest, tookMs, undone } from './retrying-sender.ts'
-import { clearCommand, Draft, DRAFT_TTL_MS, DraftNames, expiryCommand, type Extent, PART_LOST } from './draft.ts'
+import { clearCommand, Draft, DRAFT_TTL_MS, DraftNames, expiryCommand, type Extent } from './draft.ts'
 import { featuresOf, probeOf, type StreamFeature } from './fill-commands.ts'
 import type { Loss } from './findings.ts'
 import { hasExpired, type Piece, type Value } from './piece.ts'
-import { isUnavailable } from './replies.ts'
+import { isServerError, isUnavailable } from './replies.ts'
 import type { Result } from './trouble.ts'
 
 export const FOREIGN_DUMP = /^ERR (DUMP payload version|Bad data format)/
-export const DUMP_REFUSED =
-  'a value of this type can only go as a dump, which the target refuses: it is older or of another kind, or the dump is damaged'
 /** By how much a key may expire later at the target than was meant. */
 export const WRITE_TOLERANCE_MS = 3000
-const FIELDS_LATE = 'the target took so long that its fields would expire too late'
 const FORBIDDEN_KEY = /^NOPERM.* access .*key/
 const HELD_UP_MS = 1000
 const MAX_EXPIRY_ROUNDS = 2
-const EXISTS = 'a key of that name exists already'
-const NO_DRAFT =
-  'this user may write neither slotscope:draft:* nor a name that begins with this key’s, where its value is built'
 
 /** What the target should have now. */
 export interface Written extends Extent {
@@ -67,7 +63,7 @@ export class KeyWriter {
   /** By node and feature. */
   readonly #isLacking = new Map<string, boolean>()
   /** By node: why it lets no draft expire. */
-  readonly #expiryRefusals = new Map<string | undefined, string | undefined>()
+  readonly #expiryRefusals = new Map<string | undefined, Message | undefined>()
   #draftsBeside = false
 
   /** @param tellsNew whether to ask if a key exists before it is replaced */
@@ -115,11 +111,15 @@ export class KeyWriter {
     const deliveries = await this.#sender.deliver(requests)
     const forbidden = writes.filter((write, index) => {
       const reason = write.draft!.confirm(deliveries[index]!)
-      const isForbidden = FORBIDDEN_KEY.test(reason ?? '') && write.piece.part === 1
+      const isForbidden = isServerError(reason, FORBIDDEN_KEY) && write.piece.part === 1
       write.result =
         reason === undefined
           ? undefined
-          : { outcome: 'failed', reason: isForbidden ? NO_DRAFT : explained(reason), at: deliveries[index]!.at }
+          : {
+              outcome: 'failed',
+              reason: isForbidden ? bulkMessages.draftForbidden : explained(reason),
+              at: deliveries[index]!.at,
+            }
       return isForbidden
     })
     await this.#correctFieldExpiries(
@@ -155,8 +155,9 @@ export class KeyWriter {
       const id = `${owner && formatAddress(owner)} ${feature}`
       if (!this.#isLacking.has(id)) {
         const { failure = '', loss } = (await this.#sender.deliver([{ key, commands: [probeOf(feature, key)] }]))[0]!
-        const isLacking = isUnavailable(failure) || failure.startsWith('ERR wrong number of arguments')
-        if (isLacking || (loss === undefined && /^(ERR|NOGROUP)/.test(failure))) this.#isLacking.set(id, isLacking)
+        const isLacking = isUnavailable(failure) || isServerError(failure, /^ERR wrong number of arguments/)
+        if (isLacking || (loss === undefined && isServerError(failure, /^(ERR|NOGROUP)/)))
+          this.#isLacking.set(id, isLacking)
       }
       if (this.#isLacking.get(id) === true) lacking.add(feature)
     }
@@ -168,7 +169,9 @@ export class KeyWriter {
     const due = writes.filter(({ result }) => result === undefined)
     const existing =
       this.#replaces && this.#tellsNew
-        ? await this.#sender.deliver(due.map(({ piece: { key } }) => ({ key, commands: [['EXISTS', key]] })))
+        ? await this.#sender.deliver(
+            due.map(({ piece: { key } }) => ({ key, commands: [['bulkMessages.exists', key]] })),
+          )
         : []
     const deliveries = await this.#sender.deliver(due.map((write) => this.#publishRequest(write)))
     due.forEach(
@@ -185,7 +188,7 @@ export class KeyWriter {
           draft !== undefined &&
           isCopied !== true &&
           result!.outcome === 'failed' &&
-          (FORBIDDEN_KEY.test(result!.reason ?? '') || isUnavailable(result!.reason)),
+          (isServerError(result!.reason, FORBIDDEN_KEY) || isUnavailable(result!.reason)),
       ),
     )
   }
@@ -211,7 +214,8 @@ export class KeyWriter {
       due = (await this.#sender.deliver(late)).map((delivery, index) => ({ ...late[index]!, delivery }))
     }
     for (const { write, delivery } of due) {
-      const reason = delivery.failure ?? (tookMs(delivery) > WRITE_TOLERANCE_MS ? FIELDS_LATE : undefined)
+      const reason =
+        delivery.failure ?? (tookMs(delivery) > WRITE_TOLERANCE_MS ? bulkMessages.fieldsTooLate : undefined)
       if (reason !== undefined) write.result = { outcome: 'failed', reason, at: delivery.at }
     }
   }
@@ -222,7 +226,7 @@ export class KeyWriter {
       const placing =
         isCopied === true
           ? [
-              ['EXISTS', draft.name],
+              ['bulkMessages.exists', draft.name],
               ['COPY', draft.name, key, ...(this.#replaces ? ['REPLACE'] : [])],
             ]
           : [[this.#replaces ? 'RENAME' : 'RENAMENX', draft.name, key]]
@@ -259,8 +263,8 @@ export class KeyWriter {
   }
 }
 
-function explained(failure: string): string {
-  return FOREIGN_DUMP.test(failure) ? DUMP_REFUSED : failure
+function explained(failure: Message): Message {
+  return isServerError(failure, FOREIGN_DUMP) ? bulkMessages.dumpRefused : failure
 }
 
 function isGone({ piece, draft }: Write): boolean {
@@ -268,7 +272,7 @@ function isGone({ piece, draft }: Write): boolean {
 }
 
 function keptResult({ piece }: Write, delivery: Delivery): WriteResult {
-  const result = undone(delivery, EXISTS)
+  const result = undone(delivery, bulkMessages.exists)
   return result.outcome === 'skipped' ? { ...result, kept: piece.key } : result
 }
 
@@ -279,8 +283,8 @@ function resultOf(write: Write, delivery: Delivery, isNew: boolean): WriteResult
   const failure = placed?.type === 'error' ? delivery.failure : undefined
   // The draft got its expiry first, and may not have lived until it was renamed.
   if (failure === 'ERR no such key' || (write.isCopied === true && replyBytes(replies[1]) === '0'))
-    return isGone(write) ? { outcome: 'gone', at } : undone({ ...delivery, failure: PART_LOST })
-  if (failure?.startsWith('BUSYKEY') === true) return keptResult(write, { ...delivery, failure: undefined })
+    return isGone(write) ? { outcome: 'gone', at } : undone({ ...delivery, failure: bulkMessages.partLost })
+  if (isServerError(failure, /^BUSYKEY/)) return keptResult(write, { ...delivery, failure: undefined })
   if (failure !== undefined) return undone({ ...delivery, failure: explained(failure) })
   if (!['OK', '1'].includes(replyBytes(placed) ?? '')) return keptResult(write, delivery)
   const {

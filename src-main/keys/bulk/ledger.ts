@@ -3,6 +3,7 @@ import { keySlot } from '../../shared/key-slot.ts'
 import { formatAddress } from '../../shared/address.ts'
 import { exactText } from '../../shared/quoting/exact-text.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
+import { bulkMessages } from '../messages/bulk.ts'
 import type { Outcome, Problem, Tally } from './bulk-data.ts'
 import type { Result } from './trouble.ts'
 
@@ -146,10 +147,7 @@ export class Ledger {
       (code !== undefined && !['done', 'gone'].includes(outcomeOf(code)))
     )
       return
-    const reason =
-      code === undefined
-        ? 'the scan did not meet it, so it may have been written since'
-        : 'it was deleted but is there again: a client wrote it, or a replica that still had it took over'
+    const reason = code === undefined ? bulkMessages.missedByScan : bulkMessages.backAgain
     this.#list(key, { outcome: 'left', key, line: undefined, node, reason })
   }
 

@@ -1,12 +1,12 @@
 import type { Bytes } from '../../shared/bytes.ts'
+import type { Message } from '../../shared/message.ts'
 import { bytesFromText } from '../../shared/text.ts'
+import { fileMessages } from '../messages/file.ts'
 import { type FileItem, FLAWS, FORMAT_NAME, FORMAT_VERSION, type ItemParser } from './file-item.ts'
 import { shownName } from './ledger.ts'
 import type { Piece } from './piece.ts'
 import { MAX_LINE_CHARS, pieceOfJson } from './piece-json.ts'
 import { BulkRefusal, KeyTrouble } from './trouble.ts'
-
-const PARTS_MISSING = 'a part of its value is missing in the file'
 
 /** Reads JSON Lines. The parts of a key come in order; where one is missing, a bad line ends the key. */
 export class LinesParser implements ItemParser {
@@ -28,7 +28,7 @@ export class LinesParser implements ItemParser {
     lines[0] = this.#rest + lines[0]!
     this.#rest = isLast ? '' : lines.pop()!
     const items = lines.flatMap((line) => this.#itemsOf(line))
-    if (this.#rest.length > MAX_LINE_CHARS) throw new BulkRefusal(`line ${this.#line + 1} is longer than 16 MB`)
+    if (this.#rest.length > MAX_LINE_CHARS) throw new BulkRefusal(fileMessages.lineTooLong(this.#line + 1))
     return isLast ? [...items, ...this.#breakOpen(), ...(this.#awaitsEnd ? [{ flaw: FLAWS.cut }] : [])] : items
   }
 
@@ -41,15 +41,14 @@ export class LinesParser implements ItemParser {
       return data['end'] === true ? this.#end(data) : this.#take(pieceOfJson(data), line)
     } catch (error) {
       if (!(error instanceof KeyTrouble)) throw error
-      return [...this.#breakOpen(), { line, bad: error.message }]
+      return [...this.#breakOpen(), { line, bad: error.text }]
     }
   }
 
   #begin({ version, madeAt, db = 0, group }: Record<string, unknown>): FileItem[] {
-    if (Number(version) !== FORMAT_VERSION) throw new BulkRefusal('this export is from a newer version of Slotscope')
+    if (Number(version) !== FORMAT_VERSION) throw new BulkRefusal(fileMessages.newerVersion)
     const keyspace = JSON.stringify([db, group])
-    if ((this.#keyspace ??= keyspace) !== keyspace)
-      throw new BulkRefusal('this file joins exports of different databases or Sentinel groups; import each on its own')
+    if ((this.#keyspace ??= keyspace) !== keyspace) throw new BulkRefusal(fileMessages.mixedExports)
     const items = [...this.#breakOpen(), ...(this.#awaitsEnd ? [{ flaw: FLAWS.cut }] : [])]
     this.#awaitsEnd = true
     this.#keyCount = 0
@@ -81,7 +80,7 @@ export class LinesParser implements ItemParser {
     if (piece.part > 1) {
       const isTold = this.#broken === piece.key
       this.#broken = piece.key
-      return isTold ? ended : [...ended, { line, key: piece.key, bad: PARTS_MISSING }]
+      return isTold ? ended : [...ended, { line, key: piece.key, bad: fileMessages.partMissing }]
     }
     this.#keyCount++
     this.#broken = undefined
@@ -94,7 +93,7 @@ export class LinesParser implements ItemParser {
     if (open === undefined) return []
     this.#open = undefined
     this.#broken = open.last.key
-    return [{ line: open.line, key: open.last.key, bad: PARTS_MISSING }]
+    return [{ line: open.line, key: open.last.key, bad: fileMessages.partMissing }]
   }
 }
 
@@ -102,12 +101,12 @@ function originOf(db: unknown, group: unknown): FileItem[] {
   if (typeof db !== 'number' || (db === 0 && typeof group !== 'string')) return []
   return [
     {
-      origin: `This file was exported from database ${db}${typeof group === 'string' ? ` of the Sentinel group ${shownName(bytesFromText(group))}` : ''}.`,
+      origin: fileMessages.origin(db, typeof group === 'string' ? shownName(bytesFromText(group)) : undefined),
     },
   ]
 }
 
-export function jsonIn(text: string, trouble: string): unknown {
+export function jsonIn(text: string, trouble: Message): unknown {
   try {
     return JSON.parse(text)
   } catch {
@@ -116,7 +115,7 @@ export function jsonIn(text: string, trouble: string): unknown {
 }
 
 function objectIn(text: string): Record<string, unknown> {
-  const trouble = 'it is not one JSON object'
+  const trouble = fileMessages.notOneObject
   const data = jsonIn(text, trouble)
   if (typeof data !== 'object' || data === null || Array.isArray(data)) throw new KeyTrouble(trouble)
   return data as Record<string, unknown>

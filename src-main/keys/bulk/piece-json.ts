@@ -3,6 +3,7 @@ import * as v from 'valibot'
 import { asciiLower } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { bytesFromText } from '../../shared/text.ts'
+import { fileMessages } from '../messages/file.ts'
 import { type Field, fieldExpiriesOf, LATEST_EXPIRY_MS, type Piece, type StreamState, type Value } from './piece.ts'
 import { KeyTrouble } from './trouble.ts'
 
@@ -142,7 +143,7 @@ export function lineOfPiece({ key, type, expiresAtMs, part, hasMore, value }: Pi
     ...(part > 1 || hasMore ? { part, more: hasMore } : {}),
     value: jsonOfValue(value),
   })
-  if (line.length > MAX_LINE_CHARS) throw new KeyTrouble('its elements are too large for a line of 16 MB')
+  if (line.length > MAX_LINE_CHARS) throw new KeyTrouble(fileMessages.elementsTooLarge)
   return `${line}\n`
 }
 
@@ -150,9 +151,7 @@ export function lineOfPiece({ key, type, expiresAtMs, part, hasMore, value }: Pi
 export function pieceOfJson(data: unknown): Piece {
   const parsed = v.safeParse(LINE, data, { abortEarly: true })
   if (!parsed.success)
-    throw new KeyTrouble(
-      `its field "${(v.getDotPath(parsed.issues[0]) ?? 'key').slice(0, 40)}" is missing, wrong or unknown`,
-    )
+    throw new KeyTrouble(fileMessages.badField((v.getDotPath(parsed.issues[0]) ?? 'key').slice(0, 40)))
   const { key, type, expiresAtMs, part, more, value } = parsed.output
   refuseAncient([expiresAtMs ?? Infinity])
   return {
@@ -169,10 +168,8 @@ export function pieceOfJson(data: unknown): Piece {
 export function valueOfJson(type: string, data: unknown, isWhole: boolean): Value {
   const parsed = v.safeParse(VALUES.get(type) ?? DUMP, data, { abortEarly: true })
   if (!parsed.success)
-    throw new KeyTrouble(
-      VALUES.has(type) ? `its value does not have the form of a ${type}: ${EXAMPLES[type]}` : 'its type is unknown',
-    )
-  if (isWhole && Array.isArray(data) && data.length === 0) throw new KeyTrouble('its value has no elements')
+    throw new KeyTrouble(VALUES.has(type) ? fileMessages.badForm(type, EXAMPLES[type]) : fileMessages.unknownType)
+  if (isWhole && Array.isArray(data) && data.length === 0) throw new KeyTrouble(fileMessages.noElements)
   refuseAncient(fieldExpiriesOf(parsed.output))
   refuseTwins(parsed.output)
   return parsed.output
@@ -180,16 +177,14 @@ export function valueOfJson(type: string, data: unknown, isWhole: boolean): Valu
 
 /** Such a key would count as expired, and be left out. */
 function refuseAncient(expiriesMs: readonly number[]): void {
-  if (expiriesMs.some((expiresAtMs) => expiresAtMs < MIN_EXPIRY_MS))
-    throw new KeyTrouble('its expiry is not a Unix time in milliseconds, like 1900000000000')
+  if (expiriesMs.some((expiresAtMs) => expiresAtMs < MIN_EXPIRY_MS)) throw new KeyTrouble(fileMessages.badExpiry)
 }
 
 /** The server would keep only the last. A scan may give an element twice, but then with the same value. */
 function refuseTwins(value: Value): void {
   const pairs = value.form === 'hash' ? value.fields : value.form === 'zset' ? value.scored : []
   const last = new Map(pairs.map(([name, content]) => [name, content]))
-  if (pairs.some(([name, content]) => last.get(name) !== content))
-    throw new KeyTrouble('it has a field or member twice, with different values')
+  if (pairs.some(([name, content]) => last.get(name) !== content)) throw new KeyTrouble(fileMessages.memberTwice)
 }
 
 export function jsonOfValue(value: Value): unknown {

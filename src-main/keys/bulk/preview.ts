@@ -1,4 +1,5 @@
 import type { Bytes } from '../../shared/bytes.ts'
+import type { Message } from '../../shared/message.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { ScanSpeed } from '../../topology/connections/connections-data.ts'
 import { KeyWalk } from '../walk/key-walk.ts'
@@ -24,7 +25,7 @@ export class Preview {
   readonly #spareNames = new Set<string>()
   #walk: KeyWalk | undefined
   #file: FilePreview | undefined
-  #origin: string | undefined
+  #origin: Message | undefined
   #keyCount = 0
   #isOver = false
   #isStopped = false
@@ -83,7 +84,7 @@ export class Preview {
       spool.isReadable = true
     } catch (error) {
       if (!(error instanceof BulkRefusal)) throw error
-      this.#note({ refusal: error.message })
+      this.#note({ refusal: error.text })
     } finally {
       this.#isOver = true
     }

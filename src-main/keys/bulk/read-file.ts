@@ -1,4 +1,5 @@
 import { encodingOfFile } from '../../shared/user-text.ts'
+import { fileMessages } from '../messages/file.ts'
 import type { FileItem, ItemParser } from './file-item.ts'
 import { LinesParser } from './lines-parser.ts'
 import { TableParser } from './table-parser.ts'
@@ -13,19 +14,18 @@ export async function* itemsOfFile(chunks: AsyncIterable<Buffer> | Iterable<Buff
   let parser: ItemParser | undefined
   for await (const chunk of chunks) {
     if (decoder === undefined && OTHER_FILES.test(chunk.toString('latin1', 0, 9)))
-      throw new BulkRefusal('this is a workbook, an archive or a snapshot; only CSV and JSON Lines can be imported')
+      throw new BulkRefusal(fileMessages.notText)
     decoder ??= new TextDecoder(encodingOfFile(chunk), { fatal: true })
     const text = decoded(decoder, chunk)
     parser ??= parserFor(text)
     yield parser.push(text, false)
   }
-  if (decoder === undefined || parser === undefined) throw new BulkRefusal('this file is empty')
+  if (decoder === undefined || parser === undefined) throw new BulkRefusal(fileMessages.empty)
   yield parser.push(lastOf(decoder), true)
 }
 
 function parserFor(head: string): ItemParser {
-  if (/^[ \t\r\n]*(\[[ \t\r\n]*\{|\{[ \t]*[\r\n])/.test(head))
-    throw new BulkRefusal('this file is one JSON document, but JSON Lines has one object in each line')
+  if (/^[ \t\r\n]*(\[[ \t\r\n]*\{|\{[ \t]*[\r\n])/.test(head)) throw new BulkRefusal(fileMessages.oneDocument)
   // A comment may come first. It is then reported as a bad line.
   return /^((#|\/\/|```)[^\r\n]*[\r\n]|[ \t\r\n])*\{[ \t]*"/.test(head) ? new LinesParser() : new TableParser(head)
 }
@@ -34,9 +34,7 @@ function decoded(decoder: InstanceType<typeof TextDecoder>, chunk: Buffer): stri
   try {
     return decoder.decode(chunk, { stream: true })
   } catch {
-    throw new BulkRefusal(
-      'this file is neither in UTF-8 nor in UTF-16; save it as UTF-8 (spreadsheets call that "CSV UTF-8") and choose it again',
-    )
+    throw new BulkRefusal(fileMessages.unknownEncoding)
   }
 }
 
@@ -44,6 +42,6 @@ function lastOf(decoder: InstanceType<typeof TextDecoder>): string {
   try {
     return decoder.decode()
   } catch {
-    throw new BulkRefusal('this file ends in the middle of a character: it is cut off, or not in UTF-8')
+    throw new BulkRefusal(fileMessages.endsInCharacter)
   }
 }

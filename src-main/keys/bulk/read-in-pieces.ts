@@ -3,6 +3,7 @@ import type { RespValue } from '../../resp/reply-value.ts'
 import { sameAddress, type NodeAddress } from '../../shared/address.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
+import { bulkMessages } from '../messages/bulk.ts'
 import { LENGTH_COMMANDS } from '../values/key-head.ts'
 import { type Command, type RetryingSender, reasonOf } from './retrying-sender.ts'
 import { Digest } from './digest.ts'
@@ -24,7 +25,7 @@ import {
   nextCount,
   withFieldExpiries,
 } from './replies.ts'
-import { CHANGED, KeyTrouble } from './trouble.ts'
+import { KeyTrouble } from './trouble.ts'
 
 /** A key that a first look has found. */
 export interface Sighting {
@@ -64,7 +65,7 @@ export class PieceReader {
       connection = this.#takeIdle(sighting.at) ?? (await this.#sender.cluster.open(sighting.at))
       yield* piecesOf(connection, askerOf(this.#sender, connection, sighting), sighting)
     } catch (error) {
-      throw error instanceof ConnectFailure ? new KeyTrouble(error.message) : error
+      throw error instanceof ConnectFailure ? new KeyTrouble(error.text) : error
     } finally {
       if (connection !== undefined) this.#idle.push(connection)
     }
@@ -105,7 +106,7 @@ async function* piecesOf(connection: NodeConnection, ask: Ask, sighting: Sightin
   if (readsAgain) await confirmType(ask, sighting)
   // The expiry of the last piece counts.
   const lastExpiresAtMs = isUntouched ? expiresAtMs : expiryIn(await ask(['PTTL', key]))
-  if (!isSame) throw new KeyTrouble(CHANGED)
+  if (!isSame) throw new KeyTrouble(bulkMessages.changedInRead)
   // Valkey still has a hash for a while after its last field has expired.
   if (isEmpty) throw new KeyTrouble('', 'gone')
   yield { ...held!, expiresAtMs: lastExpiresAtMs, hasMore: false }
@@ -118,14 +119,14 @@ async function watch(connection: NodeConnection, ask: Ask, key: Bytes): Promise<
     await ask(['WATCH', key])
     return true
   } catch (error) {
-    if (error instanceof KeyTrouble && isUnavailable(error.message)) return false
+    if (error instanceof KeyTrouble && isUnavailable(error.text)) return false
     throw error
   }
 }
 
 async function wasUntouched(connection: NodeConnection): Promise<boolean> {
   const end = (await connection.pipeline([['MULTI'], ['EXEC']]))[1]!
-  if (end.type === 'error') throw new KeyTrouble(reasonOf(end.message))
+  if (end.type === 'error') throw new KeyTrouble(reasonOf(end))
   return end.type === 'array'
 }
 
@@ -147,14 +148,14 @@ function askerOf(
   { at, isAsked }: Sighting,
 ): Ask {
   const together = async (commands: readonly Command[], readCount = 1): Promise<RespValue[]> => {
-    if (isHalted()) throw new KeyTrouble('the job was stopped in the middle of this key', 'skipped')
+    if (isHalted()) throw new KeyTrouble(bulkMessages.stoppedInKey, 'skipped')
     let sentAtMs = 0
     const all = await cluster.paceOf(at).take(speed, commands.length, () => {
       sentAtMs = performance.now()
       return connection.pipeline(isAsked ? commands.flatMap((command) => [['ASKING'], command]) : commands)
     })
     const replies = isAsked ? all.filter((_, index) => index % 2 === 1) : all
-    for (const reply of replies) if (reply.type === 'error') throw new KeyTrouble(reasonOf(reply.message))
+    for (const reply of replies) if (reply.type === 'error') throw new KeyTrouble(reasonOf(reply))
     if (
       !commands.some(
         ([name], index) =>
@@ -162,7 +163,7 @@ function askerOf(
       )
     )
       return replies
-    if (readCount === MAX_EXPIRY_READS) throw new KeyTrouble('the server answers too slowly to tell when it expires')
+    if (readCount === MAX_EXPIRY_READS) throw new KeyTrouble(bulkMessages.expiryUnknown)
     return together(commands, readCount + 1)
   }
   return Object.assign(async (command: Command) => (await together([command]))[0]!, { together })
@@ -170,7 +171,7 @@ function askerOf(
 
 async function confirmType(ask: Ask, { key, type }: Sighting): Promise<void> {
   const now = bytesIn(await ask(['TYPE', key]))
-  if (now !== type) throw new KeyTrouble(CHANGED, now === 'none' ? 'gone' : 'failed')
+  if (now !== type) throw new KeyTrouble(bulkMessages.changedInRead, now === 'none' ? 'gone' : 'failed')
 }
 
 async function* valuesOf(ask: Ask, { key, type, sizeBytes }: Sighting): AsyncGenerator<Value> {
@@ -178,8 +179,7 @@ async function* valuesOf(ask: Ask, { key, type, sizeBytes }: Sighting): AsyncGen
   else if (type === 'list') yield* listValues(ask, key)
   else if (type === 'stream') yield* streamValues(ask, key, sizeBytes)
   else if (SCANS.has(type)) yield* scannedValues(ask, key, type)
-  else if ((sizeBytes ?? 0) > MAX_DUMP_BYTES)
-    throw new KeyTrouble('a value of this type can only be read at once, and this one has more than 8 MB')
+  else if ((sizeBytes ?? 0) > MAX_DUMP_BYTES) throw new KeyTrouble(bulkMessages.tooLargeToRead)
   else yield await dumpOf(ask, key)
 }
 
@@ -221,7 +221,7 @@ async function* scannedValues(ask: Ask, key: Bytes, type: string): AsyncGenerato
           fields: withFieldExpiries(value.fields, await ask(fieldExpiryCommand(key, value.fields))),
         }
     } catch (error) {
-      if (!(error instanceof KeyTrouble && isUnknownCommand(error.message))) throw error
+      if (!(error instanceof KeyTrouble && isUnknownCommand(error.text))) throw error
       asksFieldExpiry = false
     }
     yield value

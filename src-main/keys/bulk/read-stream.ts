@@ -1,5 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
+import { bulkMessages } from '../messages/bulk.ts'
 import {
   type PendingEntry,
   PIECE_BYTES,
@@ -9,7 +10,7 @@ import {
   type Value,
 } from './piece.ts'
 import { type Ask, bytesIn, FIRST_COUNT, itemsIn, listIn, nextCount } from './replies.ts'
-import { CHANGED, KeyTrouble } from './trouble.ts'
+import { KeyTrouble } from './trouble.ts'
 
 type Named = ReadonlyMap<Bytes, RespValue | undefined>
 
@@ -45,9 +46,7 @@ export async function* streamValues(ask: Ask, key: Bytes, sizeBytes: number | un
     missingCount -= entries.length
   }
   if (missingCount !== 0)
-    throw new KeyTrouble(
-      missingCount > 0 ? `${missingCount} of its entries were trimmed or deleted before they could be read` : CHANGED,
-    )
+    throw new KeyTrouble(missingCount > 0 ? bulkMessages.entriesTrimmed(missingCount) : bulkMessages.changedInRead)
   yield { form: 'stream', entries, state }
 }
 
@@ -81,7 +80,7 @@ function stateIn(info: Named, groups: readonly StreamGroup[]): StreamState {
 async function groupsOf(ask: Ask, key: Bytes): Promise<StreamGroup[]> {
   const infos = itemsIn(await ask(['XINFO', 'GROUPS', key])).map(namedIn)
   if (infos.reduce((sum, info) => sum + Number(bytesIn(info.get('pending'))), 0) > MAX_PENDING)
-    throw new KeyTrouble('its groups have more than 20,000 pending entries')
+    throw new KeyTrouble(bulkMessages.tooManyPending)
   const groups: StreamGroup[] = []
   for (const info of infos) {
     const name = bytesIn(info.get('name'))
@@ -110,7 +109,7 @@ async function pendingOf(ask: Ask, key: Bytes, group: Bytes): Promise<PendingEnt
     if (rows.length < PENDING_AT_ONCE || rows.at(-1)![0] === `${LAST_SEQUENCE}-${LAST_SEQUENCE}`) return pending
     start = idAfter(rows.at(-1)![0]!)
   }
-  throw new KeyTrouble('its groups have more than 20,000 pending entries')
+  throw new KeyTrouble(bulkMessages.tooManyPending)
 }
 
 function namedIn(reply: RespValue): Named {
@@ -130,6 +129,6 @@ function isAfter(id: string, other: string): boolean {
 }
 
 function partsOf(id: string): [ms: bigint, sequence: bigint] {
-  if (!/^\d+-\d+$/.test(id)) throw new KeyTrouble('the reply makes no sense')
+  if (!/^\d+-\d+$/.test(id)) throw new KeyTrouble(bulkMessages.badReply)
   return id.split('-').map(BigInt) as [bigint, bigint]
 }

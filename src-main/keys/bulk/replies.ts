@@ -1,5 +1,8 @@
+import { clientMessages } from '../../client/messages.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
+import { hasCode, type Message } from '../../shared/message.ts'
+import { bulkMessages } from '../messages/bulk.ts'
 import type { Command } from './retrying-sender.ts'
 import { type Field, LATEST_EXPIRY_MS, pairsOf, PIECE_BYTES, type Value } from './piece.ts'
 import { KeyTrouble } from './trouble.ts'
@@ -83,13 +86,18 @@ export function withFieldExpiries(
   })
 }
 
-/** The node says so itself. A read-only connection doesn't even send such a command. */
-export function isUnknownCommand(failure: string | undefined): boolean {
-  return /^ERR unknown command|this node does not know the command/.test(failure ?? '')
+/** Only a server's own words can match. */
+export function isServerError(failure: Message | undefined, pattern: RegExp): boolean {
+  return typeof failure === 'string' && pattern.test(failure)
 }
 
-export function isUnavailable(failure: string | undefined): boolean {
-  return isUnknownCommand(failure) || /^NOPERM.* to run /.test(failure ?? '')
+/** The node says so itself. A read-only connection doesn't even send such a command. */
+export function isUnknownCommand(failure: Message | undefined): boolean {
+  return isServerError(failure, /^ERR unknown command/) || hasCode(failure, clientMessages.effectUnknown)
+}
+
+export function isUnavailable(failure: Message | undefined): boolean {
+  return isUnknownCommand(failure) || isServerError(failure, /^NOPERM.* to run /)
 }
 
 /** How many elements to ask for next, so that they make about one piece. */
@@ -99,5 +107,5 @@ export function nextCount(count: number, got: readonly Bytes[]): number {
 }
 
 function senseless(): never {
-  throw new KeyTrouble('the reply makes no sense')
+  throw new KeyTrouble(bulkMessages.badReply)
 }

@@ -1,5 +1,6 @@
 import { formatAddress } from '../../shared/address.ts'
 import { BYTE_ORDER_MARK, type Cell, csvLine } from '../../shared/csv.ts'
+import { english } from '../../shared/message.ts'
 import type { Keyspace, NodeLabel } from '../../topology/connections/connections-data.ts'
 import type { Job } from './job.ts'
 
@@ -11,7 +12,14 @@ export function reportTable(job: Job, from: number): { text: string; next: numbe
   let text = from === 0 ? BYTE_ORDER_MARK + summaryOf(job).map(csvLine).join('') : ''
   let next = from
   for (const { outcome, node, key, line, reason } of job.ledger.entries(from, ROWS_AT_ONCE)) {
-    text += csvLine([outcome, addressOf(node), undefined, key === undefined ? undefined : { bytes: key }, line, reason])
+    text += csvLine([
+      outcome,
+      addressOf(node),
+      undefined,
+      key === undefined ? undefined : { bytes: key },
+      line,
+      reason && english(reason),
+    ])
     next++
     if (text.length > CHARS_AT_ONCE) break
   }
@@ -37,7 +45,12 @@ function summaryOf({
       ? [said('target', undefined, undefined, nameOf(targetKeyspace!))]
       : []),
     ...remarks.map(({ text, node, detail, keys = [] }) =>
-      said('remark', node, undefined, [text, ...(detail === undefined ? [] : [detail]), ...keys].join(' ')),
+      said(
+        'remark',
+        node,
+        undefined,
+        [text, ...(detail === undefined ? [] : [detail]), ...keys].map(english).join(' '),
+      ),
     ),
     ...nodes.flatMap(({ node, leftCount, ...tally }) =>
       Object.entries({ ...tally, left: leftCount }).flatMap(([what, count]) =>

@@ -1,9 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isTransient } from '../../client/classify-error.ts'
+import { type ErrorReply, errorReplyText } from '../../client/local-error.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
-import { displayText } from '../../shared/quoting/display-text.ts'
 import type { NodeAddress } from '../../shared/address.ts'
+import type { Message } from '../../shared/message.ts'
 import { PrimaryCheck } from '../../topology/connections/primary-check.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
@@ -24,9 +25,9 @@ export interface KeyRequest {
 export interface Delivery {
   readonly replies: readonly RespValue[]
   /** The first error among the replies. */
-  readonly failure: string | undefined
+  readonly failure: Message | undefined
   /** Why this try or an earlier one was not answered. Then it may have run. */
-  readonly loss: string | undefined
+  readonly loss: Message | undefined
   readonly at: NodeAddress | undefined
   readonly isAsked: boolean
   /** The node ran the last try between these times. */
@@ -39,8 +40,8 @@ const RETRY_TIMEOUT_MS = { withReplicas: 25_000, without: 3000 }
 const RETRY_MS = 300
 const MAX_REASON_CHARS = 300
 
-export function reasonOf(message: Bytes): string {
-  return displayText(message, MAX_REASON_CHARS).text
+export function reasonOf(reply: ErrorReply): Message {
+  return errorReplyText(reply, MAX_REASON_CHARS)
 }
 
 export function tookMs({ sentAtMs, answeredAtMs }: Delivery): number {
@@ -48,7 +49,7 @@ export function tookMs({ sentAtMs, answeredAtMs }: Delivery): number {
 }
 
 /** A write that was not done. If a try went unanswered, nobody knows whether that one did it. */
-export function undone({ failure, loss, at }: Delivery, whySkipped?: string): Result {
+export function undone({ failure, loss, at }: Delivery, whySkipped?: Message): Result {
   if (loss !== undefined) return { outcome: 'unknown', reason: loss, at }
   return { outcome: failure === undefined ? 'skipped' : 'failed', reason: failure ?? whySkipped, at }
 }
@@ -143,10 +144,10 @@ function deliveryOf(own: readonly Routed[], before: Delivery | undefined, triedA
   const sentAtMs = own.reduce((first, each) => Math.min(first, each.sentAtMs ?? triedAtMs), Infinity)
   const { reply, at, isAsked } = own.find((each) => each.reply.type === 'error') ?? own.at(-1)!
   const lost = own.find(({ fate }) => fate === 'lost')?.reply
-  const loss = before?.loss ?? (lost?.type === 'error' ? reasonOf(lost.message) : undefined)
+  const loss = before?.loss ?? (lost?.type === 'error' ? reasonOf(lost) : undefined)
   return {
     replies: own.map((each) => each.reply),
-    failure: reply.type === 'error' ? reasonOf(reply.message) : undefined,
+    failure: reply.type === 'error' ? reasonOf(reply) : undefined,
     loss,
     at,
     isAsked,

@@ -29,7 +29,7 @@ export async function isSameKeyspace(one: ClusterConnections, other: ClusterConn
     if (shares === false) return false
     return sameAddress(primary, otherPrimary) ? true : undefined
   } catch (error) {
-    throw error instanceof ConnectFailure ? new BulkRefusal(error.message) : error
+    throw error instanceof ConnectFailure ? new BulkRefusal(error.text) : error
   }
 }
 

@@ -2,9 +2,11 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { infoFields } from '../../client/replies/info.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { formatAddress, sameAddress } from '../../shared/address.ts'
+import { joinMessages, type Message } from '../../shared/message.ts'
 import { readDatabases } from '../../topology/connections/databases.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
+import { bulkMessages } from '../messages/bulk.ts'
 import type { KeyWalkOptions } from '../walk/key-walk.ts'
 import type { KeyFilter } from '../walk/walk-data.ts'
 import { ask } from './ask.ts'
@@ -33,14 +35,11 @@ export async function scanToRead(job: Job, filter: KeyFilter, onKeys: KeyWalkOpt
     .map(({ node }) => node)
     .filter((node) => !checked.some((each) => sameAddress(each, node)))
   job.remarkOnMoves(scanned)
-  await job.remarkOnShakenNodes(
-    job.reader,
-    'This primary failed or was replaced while it was read, so keys that it lost then are missing.',
-  )
+  await job.remarkOnShakenNodes(job.reader, bulkMessages.primaryReplacedInRead)
   if (job.isFlawless)
     for (const node of unchecked)
       job.remark({
-        text: 'This server did not answer before or after it was read, so it could not be checked whether it lost keys meanwhile.',
+        text: bulkMessages.sourceUnchecked,
         node,
         isGap: true,
       })
@@ -62,7 +61,7 @@ async function watchSource(
     for (const node of source.primaries) {
       if (source.keyspace.fromReplica === true && node.role === 'replica')
         job.remark({
-          text: 'This replica was read in place of its primary, so the latest writes may be missing.',
+          text: bulkMessages.readFromReplica,
           node,
           isGap: false,
         })
@@ -79,7 +78,7 @@ async function watchSource(
           gaps.length === 0 &&
           ((await wasEmptied(job.reader, before, now, samples.get(formatAddress(before.node)) ?? [])) ??
             hasLostNearlyAll(before, now))
-        if (isEmptied) gaps.push('This server seems to have been emptied while it was read, so keys may be missing.')
+        if (isEmptied) gaps.push(bulkMessages.emptiedInRead)
         for (const text of [...gaps, ...(await unreadFieldExpiries(job, now))])
           job.remark({ text, node: before.node, isGap: true })
       }),
@@ -107,33 +106,25 @@ async function stateAfter(source: ClusterConnections, before: SourceState): Prom
 }
 
 /** A server that doesn't know HPTTL is read as one whose fields can't expire, but the command may only be renamed. */
-async function unreadFieldExpiries(job: Job, { node, hasExpiringFields }: SourceState): Promise<string[]> {
+async function unreadFieldExpiries(job: Job, { node, hasExpiringFields }: SourceState): Promise<Message[]> {
   const [reply] = hasExpiringFields
     ? await ask(job.options.source, node, [['HPTTL', 'slotscope:draft:none', 'FIELDS', '1', 'none']])
     : []
-  return reply?.type === 'error' && isUnknownCommand(reply.message)
-    ? ['This server has hash fields that expire, but no HPTTL, so their expiries are missing.']
-    : []
+  return reply?.type === 'error' && isUnknownCommand(reply.text ?? reply.message) ? [bulkMessages.noHpttl] : []
 }
 
-function replicaGaps(before: SourceState, now: SourceState): string[] {
+function replicaGaps(before: SourceState, now: SourceState): Message[] {
   const { node, replication } = before
-  if (node.role === 'replica' && replication === undefined)
-    return ['This server is a replica, and without INFO it can’t be checked whether it has its primary’s keys.']
+  if (node.role === 'replica' && replication === undefined) return [bulkMessages.replicaUnchecked]
   if (node.role !== 'replica' || replication?.link === undefined) return []
   if (replication.link.state !== 'connected' && replication.link.downSeconds === undefined)
-    return ['This replica has never finished a sync with its primary, so keys may be missing.']
+    return [bulkMessages.replicaNeverSynced]
   // A full sync may begin with a flush, and one that breaks off while it is loaded ends with one.
-  if (replication.link.state !== 'connected' && before.keyCount === 0)
-    return [
-      'This replica is empty and cut off from its primary. A sync that broke off may have emptied it, so keys may be missing.',
-    ]
-  return hasOtherHistory(before, now)
-    ? ['This replica took other data from a primary while it was read, so keys may be missing.']
-    : []
+  if (replication.link.state !== 'connected' && before.keyCount === 0) return [bulkMessages.replicaCutOff]
+  return hasOtherHistory(before, now) ? [bulkMessages.replicaResyncedInRead] : []
 }
 
-function losses(before: SourceState, now: SourceState): string[] {
+function losses(before: SourceState, now: SourceState): Message[] {
   const figure = (count: number): string => count.toLocaleString('en-US')
   const evictedCount = (now.evictedCount ?? NaN) - (before.evictedCount ?? NaN)
   const wipes = wipesBetween(before, now)
@@ -144,16 +135,10 @@ function losses(before: SourceState, now: SourceState): string[] {
     now.callCounts !== undefined &&
     !wereReset(before.callCounts, now.callCounts)
   return [
-    ...(evictedCount > 0
-      ? [`Keys that this server evicted while it was read, since its memory was full: ${figure(evictedCount)}.`]
-      : []),
-    ...wipes.map(
-      (name) => `${name} ran on this server while it was read, so keys may be missing or be from another database.`,
-    ),
+    ...(evictedCount > 0 ? [bulkMessages.sourceEvicted(figure(evictedCount))] : []),
+    ...wipes.map((name) => bulkMessages.commandRanInRead(name)),
     ...(!isTold && countNow < countBefore * MIN_KEPT_SHARE
-      ? [
-          `This server’s keys fell from ${figure(countBefore)} to ${figure(countNow)} while it was read, and INFO did not tell why.`,
-        ]
+      ? [bulkMessages.keysFell(figure(countBefore), figure(countNow))]
       : []),
   ]
 }
@@ -171,15 +156,15 @@ async function remarkOnOtherDatabases(job: Job): Promise<void> {
       : undefined
   const others = filled
     .filter((each) => each.db !== db && each.db !== targetDb)
-    .map((each) => `${each.keyCount} in database ${each.db}`)
+    .map((each) => bulkMessages.keysInDatabase(each.keyCount, each.db))
   if (others.length > 0)
     job.remark({
-      text: `Only database ${db} was read. Keys in other databases are not included: ${others.slice(0, MAX_NAMED).join(', ')}${others.length > MAX_NAMED ? ', …' : ''}.`,
+      text: bulkMessages.otherDatabases(db, joinMessages(others.slice(0, MAX_NAMED), ', '), others.length > MAX_NAMED),
       isGap: false,
     })
   else if (!isCounted && count !== 1 && job.isFlawless)
     job.remark({
-      text: `Only database ${db} was read. The keys of other databases could not be counted.`,
+      text: bulkMessages.otherDatabasesUncounted(db),
       isGap: false,
     })
 }

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { type FileHandle, open, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { fileMessages } from '../messages/file.ts'
 import { BulkRefusal, onDisk } from './trouble.ts'
 
 const CHUNK_BYTES = 64 * 1024
@@ -19,7 +20,7 @@ export class Spool {
 
   /** @throws BulkRefusal */
   async append(bytes: Buffer): Promise<void> {
-    if (this.#isClosed) throw new BulkRefusal('the file has to be chosen again')
+    if (this.#isClosed) throw new BulkRefusal(fileMessages.chooseAgain)
     await onDisk(tmpdir(), (await (this.#handle ??= openNameless())).appendFile(bytes))
     this.sizeBytes += bytes.length
     this.isReadable = false
@@ -30,7 +31,7 @@ export class Spool {
     for (let at = 0; at < this.sizeBytes;) {
       const handle = await this.#handle!
       const chunk = this.#isClosed ? undefined : await handle.read(Buffer.allocUnsafe(CHUNK_BYTES), 0, CHUNK_BYTES, at)
-      if (chunk === undefined || chunk.bytesRead === 0) throw new BulkRefusal('the file has to be chosen again')
+      if (chunk === undefined || chunk.bytesRead === 0) throw new BulkRefusal(fileMessages.chooseAgain)
       onRead?.(at / this.sizeBytes)
       at += chunk.bytesRead
       yield chunk.buffer.subarray(0, chunk.bytesRead)

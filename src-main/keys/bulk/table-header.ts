@@ -1,8 +1,10 @@
 import Papa from 'papaparse'
 import { asciiLower, asciiTrim } from '../../shared/ascii.ts'
+import type { Message } from '../../shared/message.ts'
 import { anyOf } from '../../shared/text-patterns.ts'
 import { bytesFromText } from '../../shared/text.ts'
 import { exactText } from '../../shared/quoting/exact-text.ts'
+import { fileMessages } from '../messages/file.ts'
 import type { TableColumns } from './bulk-data.ts'
 import { BulkRefusal } from './trouble.ts'
 
@@ -30,7 +32,7 @@ const NAMES: readonly (readonly [Column, RegExp])[] = [
   ['note', /^note$/],
 ]
 /** Columns without which the keys would come out wrong, by the words of their names, and what to do about each. */
-const TELLING: readonly (readonly [RegExp, what: string, advice: string])[] = [
+const TELLING: readonly (readonly [RegExp, what: Message, advice: Message])[] = [
   [
     anyOf(
       /\b[ph]{0,2}ttl|ttls?\b|expir|\b(exp|[ep]x(at)?|time ?out|life ?(time|span)|deadline|max ?age|retention)\b/,
@@ -40,30 +42,31 @@ const TELLING: readonly (readonly [RegExp, what: string, advice: string])[] = [
       /\b(time ?left|(delete|evict) ?at|keep ?for|cache ?(time|for|age|period))\b|ttlms|ablauf|caducid|vencimiento/,
       /durée|срок|만료|g[üÜ]ltig|过期|到期|失效|有效期|有効期|期限|生存|存活|超时/,
     ),
-    'an expiry',
-    'give the seconds that are left in a column named "ttl"',
+    fileMessages.anExpiry,
+    fileMessages.giveTtl,
   ],
   [
     /\b(h|hash ?)?fields?(names?)?\b|\b(feld|attr|attribute|sub ?key|hash ?key|hkey|members?|scores?)\b|字段|成员|分数|分值/,
-    'a field or member',
-    'give each key one row, with a column "type" and a value like [["field","value"]]',
+    fileMessages.aMember,
+    fileMessages.giveOneRow,
   ],
-  [/(?<!proto|geno|pheno|stereo|arche)types?\b|\b(kind|typ|tipo)\b|^тип|类型/, 'a type', 'name it "type"'],
+  [
+    /(?<!proto|geno|pheno|stereo|arche)types?\b|\b(kind|typ|tipo)\b|^тип|类型/,
+    fileMessages.aType,
+    fileMessages.nameItType,
+  ],
   [
     /\b(redis)?db(index|idx|name|num|number|id|no)?\b|data ?base|key ?space|datenbank|数据库|^库/,
-    'a database',
-    'make a file without this column for each database and import that there',
+    fileMessages.aDatabase,
+    fileMessages.splitByDatabase,
   ],
 ]
 /** Files that have no header since they are no such table. */
-const OTHER_FORMS: readonly (readonly [RegExp, string])[] = [
-  [
-    /^[0-9a-f]*[,;\t](?:[0-9a-f]{2}){12,}(?:[,;\t]-?\d+)?\r?$/im,
-    'this file holds keys and DUMP payloads in hex, as some other Redis GUIs export them; import it with the tool that wrote it',
-  ],
+const OTHER_FORMS: readonly (readonly [RegExp, Message])[] = [
+  [/^[0-9a-f]*[,;\t](?:[0-9a-f]{2}){12,}(?:[,;\t]-?\d+)?\r?$/im, fileMessages.hexDumps],
   [
     /^(?:\*\d+\r?\n\$\d|(?:SET|SETEX|MSET|HM?SET|[LR]PUSH|[SZX]ADD|JSON\.SET|RESTORE|SELECT) [^ ])/im,
-    'this file is a list of commands, not a table; run it with: npx slotscope cli -c -h HOST -p PORT < FILE',
+    fileMessages.commandList,
   ],
 ]
 const DELIMITERS = [',', ';', '\t', '|']
@@ -89,8 +92,7 @@ export function headerIn(head: string): Header {
         )
       const columns = new Map(named)
       if (!columns.has('key') || !columns.has('value')) continue
-      if (columns.size < named.length)
-        throw new BulkRefusal(`two columns in line ${index + 1} have the same meaning; remove one of them`)
+      if (columns.size < named.length) throw new BulkRefusal(fileMessages.columnTwice(index + 1))
       cells.filter((cell) => columnOf(cell) === undefined).forEach(refuseTelling)
       const namesSeconds = /^ttl|(s|secs?|seconds)\)$|[ _-]s$|secs?$|seconds$/.test(
         nameOf(cells[columns.get('ttl') ?? -1] ?? ''),
@@ -107,10 +109,7 @@ export function headerIn(head: string): Header {
       }
     }
   }
-  throw new BulkRefusal(
-    OTHER_FORMS.find(([form]) => form.test(lines.join('')))?.[1] ??
-      'this file has no header with the columns "key" and "value"; add one as its first line',
-  )
+  throw new BulkRefusal(OTHER_FORMS.find(([form]) => form.test(lines.join('')))?.[1] ?? fileMessages.noHeader)
 }
 
 export function columnsOf({ cells, columns }: Header): TableColumns {
@@ -126,10 +125,7 @@ export function columnsOf({ cells, columns }: Header): TableColumns {
 function refuseTelling(cell: string): void {
   const words = asciiLower(cell.normalize('NFKC').replace(/(?<=[a-z])(?=[A-Z])/g, ' ')).replace(/[^\p{L}]+/gu, ' ')
   const [, what, advice] = TELLING.find(([pattern]) => pattern.test(words)) ?? []
-  if (what !== undefined)
-    throw new BulkRefusal(
-      `the column "${shown(cell)}" looks like ${what}, but would be ignored; ${advice}, or remove it if it means something else`,
-    )
+  if (what !== undefined) throw new BulkRefusal(fileMessages.columnIgnored(shown(cell), what, advice))
 }
 
 function shown(cell: string): string {

@@ -3,6 +3,7 @@ import { asciiLower, asciiTrim } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { bytesFromText, textFromBytes } from '../../shared/text.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
+import { fileMessages } from '../messages/file.ts'
 import { CSV_COLUMNS, CSV_LEFT_OUT, CSV_NOTES, type FileItem, FLAWS, type ItemParser } from './file-item.ts'
 import { jsonIn } from './lines-parser.ts'
 import type { Value } from './piece.ts'
@@ -53,20 +54,19 @@ export class TableParser implements ItemParser {
         this.#header.cells.join() === CSV_COLUMNS.join() &&
         (isBroken || cells.length < CSV_COLUMNS.length)
       )
-        return [{ line, bad: 'it is cut off' }, { flaw: FLAWS.cut }]
+        return [{ line, bad: fileMessages.rowCut }, { flaw: FLAWS.cut }]
       if (isUnended && !isBroken && cells.length < this.#header.cells.length && asciiTrim(raw) !== '')
-        return [{ line, bad: 'it has fewer cells than the header and no line end, so it may be cut off' }]
+        return [{ line, bad: fileMessages.rowMayBeCut }]
       return isBroken
         ? [
             {
               line,
-              bad: `its quotes do not match, so nothing was read up to line ${this.#line - Number(/[\r\n]$/.test(raw))}`,
+              bad: fileMessages.quotesUnmatched(this.#line - Number(/[\r\n]$/.test(raw))),
             },
           ]
         : this.#itemsOf(cells, line, raw)
     })
-    if (this.#rest.length > MAX_ROW_CHARS)
-      throw new BulkRefusal(`the row at line ${this.#line} is longer than 2 MB; a closing quote may be missing`)
+    if (this.#rest.length > MAX_ROW_CHARS) throw new BulkRefusal(fileMessages.rowTooLong(this.#line))
     return [...head, ...items]
   }
 
@@ -81,7 +81,7 @@ export class TableParser implements ItemParser {
         ? [
             {
               line: index + 1,
-              bad: 'it looks like a row, but stands above the header; move the header up, or remove this line',
+              bad: fileMessages.aboveHeader,
             },
           ]
         : []
@@ -117,14 +117,13 @@ export class TableParser implements ItemParser {
       return [{ flaw: FLAWS.incomplete }]
     const key = cell('key') === '' ? undefined : this.#bytesOf(cell('key'))
     try {
-      if (key === undefined) throw new KeyTrouble('it has no key')
+      if (key === undefined) throw new KeyTrouble(fileMessages.noKey)
       if (row.some((each) => SPLIT_IN_QUOTES.test(each) && raw.includes(delimiter + each)))
-        throw new KeyTrouble('a space before an opening quote has split its cell; remove that space')
-      if (cells.slice(names.length).some((each) => each !== ''))
-        throw new KeyTrouble('it has more cells than the header (a value with the separator in it needs quotes)')
-      if (cells.length <= columns.get('value')!) throw new KeyTrouble('it has no cell for the value')
-      if (this.#isLeftOut(cells, cell)) throw new KeyTrouble('the export left out its value, which was too large')
-      if (cell('value') === '' && TOTALS.test(cell('key'))) throw new KeyTrouble('it looks like a row of totals')
+        throw new KeyTrouble(fileMessages.spaceBeforeQuote)
+      if (cells.slice(names.length).some((each) => each !== '')) throw new KeyTrouble(fileMessages.tooManyCells)
+      if (cells.length <= columns.get('value')!) throw new KeyTrouble(fileMessages.noValue)
+      if (this.#isLeftOut(cells, cell)) throw new KeyTrouble(fileMessages.valueLeftOut)
+      if (cell('value') === '' && TOTALS.test(cell('key'))) throw new KeyTrouble(fileMessages.totals)
       const type = asciiTrim(textFromBytes(bytesFromExact(cell('type')))) || 'string'
       const value = this.#valueOf(asciiLower(type), cell('value'))
       const hasQuotes = !isExport && (isQuoted(cell('key')) || (value.form === 'string' && isQuoted(cell('value'))))
@@ -144,7 +143,7 @@ export class TableParser implements ItemParser {
       ]
     } catch (error) {
       if (!(error instanceof KeyTrouble)) throw error
-      return [{ line, key, bad: error.message }]
+      return [{ line, key, bad: error.text }]
     }
   }
 
@@ -157,11 +156,7 @@ export class TableParser implements ItemParser {
 
   #valueOf(type: string, text: string): Value {
     if (type === 'string') return { form: 'string', bytes: this.#bytesOf(text) }
-    return valueOfJson(
-      type,
-      jsonIn(textFromBytes(bytesFromExact(text)), 'only a string can have a value that is not JSON'),
-      true,
-    )
+    return valueOfJson(type, jsonIn(textFromBytes(bytesFromExact(text)), fileMessages.valueNotJson), true)
   }
 
   /** Only an export has the quotes of redis-cli. In other tables, quotes in a cell belong to its text. */
@@ -176,16 +171,9 @@ function isQuoted(text: string): boolean {
 
 function expiryOf(ttl: string, { isExport, namesSeconds }: Header): number | undefined {
   if (ttl === '' || ttl === '-1') return undefined
-  if (!/^0*[1-9]\d{0,11}([.,]0{1,2})?$/.test(ttl))
-    throw new KeyTrouble('its ttl is not a whole number of seconds above 0 (write it in plain digits, like 86400)')
+  if (!/^0*[1-9]\d{0,11}([.,]0{1,2})?$/.test(ttl)) throw new KeyTrouble(fileMessages.badTtl)
   const ttlS = parseInt(ttl, 10)
-  if (!isExport && ttlS >= DECADES_S)
-    throw new KeyTrouble(
-      'its ttl looks like a Unix time, but must be the seconds that the key has left (under 20 years; leave it empty for no expiry)',
-    )
-  if (!namesSeconds && DATE.test(String(ttlS)))
-    throw new KeyTrouble(
-      'its expiry looks like a date; give the seconds that the key has left, in a column named "ttl"',
-    )
+  if (!isExport && ttlS >= DECADES_S) throw new KeyTrouble(fileMessages.ttlIsTimestamp)
+  if (!namesSeconds && DATE.test(String(ttlS))) throw new KeyTrouble(fileMessages.expiryIsDate)
   return Date.now() + ttlS * 1000
 }

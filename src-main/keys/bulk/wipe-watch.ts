@@ -1,22 +1,26 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { sameAddress } from '../../shared/address.ts'
+import type { Message } from '../../shared/message.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
+import { bulkMessages } from '../messages/bulk.ts'
 import { wasEmptied } from './emptying.ts'
 import type { Job } from './job.ts'
 import { hasOtherHistory, type SourceState, stateAt, wipesBetween } from './source-state.ts'
 
 const SAMPLE_COUNT = 1000
-const RESYNCED = 'This replica has copied other data since its keys were counted.'
 
 /** Call it when a dialog begins to count, and its result before the job starts. That gives the reason if the database may have been exchanged. */
-export function watchForSwap(cluster: ClusterConnections): () => Promise<string | undefined> {
+export function watchForSwap(cluster: ClusterConnections): () => Promise<Message | undefined> {
   const [node] = cluster.primaries
   if (cluster.topology.kind === 'cluster' || node === undefined) return async () => undefined
   const first = stateAt(cluster, node)
   return async () => {
     const [before, now] = [await first, await stateAt(cluster, node)]
     if (before === undefined || now === undefined) return undefined
-    return whyExchanged(wipesBetween(before, now)) ?? (hasCopiedOtherData(before, now) ? RESYNCED : undefined)
+    return (
+      whyExchanged(wipesBetween(before, now)) ??
+      (hasCopiedOtherData(before, now) ? bulkMessages.replicaResynced : undefined)
+    )
   }
 }
 
@@ -25,11 +29,9 @@ function hasCopiedOtherData(before: SourceState, now: SourceState): boolean {
   return before.replication?.link !== undefined && hasOtherHistory(before, now)
 }
 
-function whyExchanged(wipes: readonly string[]): string | undefined {
+function whyExchanged(wipes: readonly string[]): Message | undefined {
   const name = wipes.find((each) => each === 'SWAPDB' || each === 'REPLICAOF')
-  return (
-    name && `${name} ran on this server, so the database may hold other keys than those that the job was confirmed for.`
-  )
+  return name && bulkMessages.commandRanBefore(name)
 }
 
 /** Notices commands that empty or exchange the database that a job writes to. */
@@ -70,7 +72,7 @@ export class WipeWatch {
     const wipes = await this.#wipes()
     for (const { name, node } of wipes)
       this.#job.remark({
-        text: `${name} ran on this server during the job, so what was written may be lost.`,
+        text: bulkMessages.commandRanInJob(name),
         node,
         isGap: true,
       })
@@ -80,7 +82,7 @@ export class WipeWatch {
         const now = writer.cluster.staysPrimary(before.node) ? await stateAt(writer.cluster, before.node) : undefined
         if (now === undefined || (await wasEmptied(writer, before, now, this.#kept)) !== true) return
         this.#job.remark({
-          text: 'This server seems to have been emptied during the job, so keys that were skipped as existing are gone.',
+          text: bulkMessages.emptiedInJob,
           node: before.node,
           isGap: true,
         })

@@ -1,4 +1,5 @@
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
+import { bulkMessages } from '../messages/bulk.ts'
 import { deleteKeys, expireKeys } from './change-keys.ts'
 import { copyKeys } from './copy-keys.ts'
 import { ExportFile } from './export-file.ts'
@@ -25,12 +26,8 @@ export async function workOf(
       const mustKnow = keepsNames && order.replaces
       const isSame =
         (await isSameKeyspace(source, target!)) ?? (mustKnow ? await showsKeyOf(source, target!) : undefined)
-      if (isSame === true && keepsNames)
-        throw new BulkRefusal('each key would be copied onto itself; choose another prefix, database or server')
-      if (isSame === undefined && mustKnow)
-        throw new BulkRefusal(
-          'it can’t be told whether source and target are one server; copy without replacing keys, or connect to both as a user with INFO',
-        )
+      if (isSame === true && keepsNames) throw new BulkRefusal(bulkMessages.copyOntoItself)
+      if (isSame === undefined && mustKnow) throw new BulkRefusal(bulkMessages.sameServerUnknown)
       // In doubt the copy must not copy its own copies. With the same names there are none.
       return (job) => copyKeys(job, order, isSame ?? !keepsNames)
     }

@@ -1,5 +1,8 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
+import type { Message } from '../../shared/message.ts'
+import { bulkMessages } from '../messages/bulk.ts'
+import { fileMessages } from '../messages/file.ts'
 import { LENGTH_COMMANDS } from '../values/key-head.ts'
 import type { Command, Delivery } from './retrying-sender.ts'
 import { leastLength } from './draft.ts'
@@ -72,7 +75,7 @@ export class WriteCheck {
     this.#samples.delete(written.key)
     const replaced = this.#unchecked.get(written.key)?.origin
     if (replaced?.line !== undefined)
-      ledger.takeBack(replaced, { outcome: 'skipped', reason: 'a later line has the same key' })
+      ledger.takeBack(replaced, { outcome: 'skipped', reason: fileMessages.keyRepeated })
     else if (written.isNew) this.addedCount++
     this.#unchecked.set(written.key, { origin, written })
     this.#uncheckedBytes += ENTRY_BYTES + origin.key.length + written.key.length + 8 * written.fieldExpiries.length
@@ -92,7 +95,7 @@ export class WriteCheck {
     const intact = await this.#readBack([...this.#samples.values()])
     if (intact.length < this.#samples.size && !this.#job.isHalted())
       this.#job.remark({
-        text: 'Of the keys that were read back early, only a sample was read again at the end, so more of them may be lost.',
+        text: bulkMessages.onlySampleRead,
         isGap: true,
       })
   }
@@ -121,7 +124,7 @@ export class WriteCheck {
   #judge({ origin, written }: Entry, delivery: Delivery): boolean {
     const { ledger, findings } = this.#job
     const [type, pttl, length] = delivery.replies.map(replyBytes)
-    const fail = (finding: 'lostKeys' | 'alteredKeys', reason: string): void => {
+    const fail = (finding: 'lostKeys' | 'alteredKeys', reason: Message): void => {
       findings.add(finding, origin.key)
       ledger.takeBack(origin, { outcome: 'failed', reason })
     }
@@ -132,14 +135,12 @@ export class WriteCheck {
         (written.expiresAtMs ?? Infinity) <= delivery.answeredAtMs + CLOCK_SLACK_MS ||
         (least === 0 && written.fieldExpiries.length > 0)
       if (hasExpired) return true
-      fail('lostKeys', 'it was written, but was gone when it was read back')
-    } else if (type !== undefined && type !== written.type)
-      fail('alteredKeys', 'it had another type when it was read back')
+      fail('lostKeys', bulkMessages.goneWhenReadBack)
+    } else if (type !== undefined && type !== written.type) fail('alteredKeys', bulkMessages.otherType)
     else if (delivery.failure !== undefined) findings.add('uncheckedKeys', origin.key)
     else if (written.length !== undefined && !(least <= Number(length) && Number(length) <= written.length))
-      fail('alteredKeys', `its length was ${Number(length)} instead of ${written.length} when it was read back`)
-    else if (!hasExpiry(written, Number(pttl), delivery))
-      fail('alteredKeys', 'it had another expiry when it was read back')
+      fail('alteredKeys', bulkMessages.otherLength(Number(length), written.length))
+    else if (!hasExpiry(written, Number(pttl), delivery)) fail('alteredKeys', bulkMessages.otherExpiry)
     else return true
     return false
   }

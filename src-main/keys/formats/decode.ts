@@ -1,4 +1,7 @@
 import { isUtf8 } from 'node:buffer'
+import { errorText, AppError } from '../../shared/error.ts'
+import { english, type Message } from '../../shared/message.ts'
+import { valueMessages } from '../messages/value.ts'
 import { decompress } from './decompress.ts'
 import type { Compression, Format, Serialisation, Shown } from './format-data.ts'
 import { javaOutline } from './java.ts'
@@ -33,7 +36,7 @@ export function decode(value: Buffer, choice: Decoding, part: number): Shown {
     formats: [...layers, ...shown.formats],
     ...(layers.length > 0 && { editable: undefined, storedBase64: undefined }),
   })
-  const plainly = (problem?: string): Shown =>
+  const plainly = (problem?: Message): Shown =>
     inLayers({ ...plainView(wholeStretch(bytes), plainFormatOf(wholeStretch(bytes)), part), problem })
   try {
     for (
@@ -67,16 +70,15 @@ function decodedView(bytes: Buffer, format: Serialisation, part: number): Shown 
 
 function jsonOutline(bytes: Buffer): string {
   const text = bytes.toString('utf8').replace(/^\ufeff/, '')
-  if (!isUtf8(bytes)) throw new Error('it is not UTF-8')
+  if (!isUtf8(bytes)) throw new AppError(valueMessages.notUtf8)
   const problem = jsonProblem(text)
   if (problem !== undefined) throw new Error(problem)
   return indented(text)
 }
 
-function reasonOf(error: unknown): string {
-  const message = error instanceof Error ? error.message : String(error)
+function reasonOf(error: unknown): Message {
+  if (error instanceof AppError) return error.text
+  const message = english(errorText(error))
   if (message.includes('call stack')) return TOO_DEEP
-  return error instanceof RangeError || error instanceof TypeError
-    ? 'it is damaged or has another format'
-    : message.slice(0, 200)
+  return error instanceof RangeError || error instanceof TypeError ? valueMessages.damaged : message.slice(0, 200)
 }

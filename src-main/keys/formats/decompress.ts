@@ -1,5 +1,7 @@
 import { gunzipSync } from 'node:zlib'
 import { Decompress } from 'fzstd'
+import { AppError } from '../../shared/error.ts'
+import { valueMessages } from '../messages/value.ts'
 import type { Compression } from './format-data.ts'
 import { DECODED_BYTES, TOO_LARGE } from './limits.ts'
 
@@ -13,7 +15,7 @@ export function decompress(bytes: Buffer, compression: Compression): Buffer {
   try {
     return gunzipSync(bytes, { maxOutputLength: DECODED_BYTES })
   } catch (error) {
-    throw (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE' ? new Error(TOO_LARGE) : error
+    throw (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE' ? new AppError(TOO_LARGE) : error
   }
 }
 
@@ -21,7 +23,7 @@ function unzstd(bytes: Buffer): Buffer {
   const chunks: Buffer[] = []
   let sizeBytes = 0
   const keep = (chunk: Uint8Array): void => {
-    if ((sizeBytes += chunk.length) > DECODED_BYTES) throw new Error(TOO_LARGE)
+    if ((sizeBytes += chunk.length) > DECODED_BYTES) throw new AppError(TOO_LARGE)
     chunks.push(Buffer.from(chunk))
   }
   for (let at = 0; at < bytes.length;) {
@@ -39,11 +41,11 @@ function frameEnd(bytes: Buffer, start: number): number {
   const flags = bytes.readUInt8(start + 4)
   const isOneSegment = (flags & 0x20) !== 0
   const sizeLength = [isOneSegment ? 1 : 0, 2, 4, 8][flags >> 6]!
-  if ((flags & 3) !== 0) throw new Error('it needs a dictionary')
+  if ((flags & 3) !== 0) throw new AppError(valueMessages.needsDictionary)
   let at = start + (isOneSegment ? 5 : 6)
   const declaredBytes = bytes.subarray(at, at + sizeLength).reduceRight((sum, byte) => sum * 256 + byte, 0)
   const windowBytes = isOneSegment ? declaredBytes : 2 ** (10 + (bytes.readUInt8(start + 5) >> 3))
-  if (Math.max(declaredBytes, windowBytes) > DECODED_BYTES) throw new Error(TOO_LARGE)
+  if (Math.max(declaredBytes, windowBytes) > DECODED_BYTES) throw new AppError(TOO_LARGE)
   at += sizeLength
   for (let isLast = false; !isLast;) {
     const header = bytes.readUIntLE(at, 3)

@@ -1,3 +1,5 @@
+import type { Message } from '../../shared/message.ts'
+
 /** Any bytes can be shown in these ways. */
 export type PlainFormat = 'text' | 'exact' | 'hex'
 export type Compression = 'gzip' | 'zstd'
@@ -33,5 +35,5 @@ export interface Shown {
   readonly storedBase64?: string | undefined
   readonly isTooLongToEdit?: boolean | undefined
   /** Why the value is not shown in the format that was chosen or that it seems to have. */
-  readonly problem?: string | undefined
+  readonly problem?: Message | undefined
 }

@@ -1,6 +1,8 @@
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
+import { type CodedMessage, isCoded, type Message } from '../../shared/message.ts'
+import { valueMessages } from '../messages/value.ts'
 import type { FormatChoice, PlainFormat, Shown } from './format-data.ts'
 import type { FormatOrder } from './format-thread.ts'
 import { WHOLE_BYTES } from './limits.ts'
@@ -33,20 +35,19 @@ export class Formatter {
     if (isPlain(choice)) return plainView(stretch, choice, part)
     const { bytes, sizeBytes } = stretch
     const isWhole = bytes.length === sizeBytes
-    const plainly = (problem?: string): Shown => ({
+    const plainly = (problem?: Message): Shown => ({
       ...plainView(stretch, plainFormatOf(stretch), isWhole ? part : 0),
       problem,
     })
     const guess = serialisationOf(bytes)
     const isExpected = choice !== 'auto' || compressionOf(bytes) !== undefined || guess?.isSure === true
-    if (!isWhole)
-      return plainly(isExpected ? `only values of up to ${WHOLE_BYTES / 1024 / 1024} MB are decoded` : undefined)
+    if (!isWhole) return plainly(isExpected ? valueMessages.tooLargeToDecode(WHOLE_BYTES / 1024 / 1024) : undefined)
     if (!isExpected && guess === undefined) return plainly()
     const turn = this.#queue.then(() => this.#ask({ bytes, choice, part }))
     // The caller gets the failure. The next turn only needs to know that this one is over.
     this.#queue = turn.catch(() => undefined)
     const answer = await turn
-    return typeof answer === 'string' ? plainly(answer) : answer
+    return isCoded(answer) ? plainly(answer) : answer
   }
 
   stop(): void {
@@ -56,7 +57,7 @@ export class Formatter {
   }
 
   /** @returns a text if the thread had to be ended, which says why */
-  async #ask(order: FormatOrder): Promise<Shown | string> {
+  async #ask(order: FormatOrder): Promise<Shown | CodedMessage> {
     clearTimeout(this.#idleTimer)
     try {
       const worker = (this.#worker ??= await startThread())
@@ -67,8 +68,8 @@ export class Formatter {
     } catch (error) {
       this.stop()
       const { code } = error as NodeJS.ErrnoException
-      if (code === 'ABORT_ERR') return `it takes more than ${this.#limitMs / 1000} s`
-      if (code === 'ERR_WORKER_OUT_OF_MEMORY') return `it would take more than ${MAX_HEAP_MB} MB`
+      if (code === 'ABORT_ERR') return valueMessages.tooSlow(this.#limitMs / 1000)
+      if (code === 'ERR_WORKER_OUT_OF_MEMORY') return valueMessages.needsTooMuchMemory(MAX_HEAP_MB)
       throw error
     }
   }

@@ -1,3 +1,4 @@
+import { AppError } from '../../shared/error.ts'
 import { DECODED_BYTES, DEEPEST_LEVEL, TOO_DEEP, TOO_LARGE } from './limits.ts'
 
 /* Only the blanks between tokens change here. Parsing and writing again would round numbers, reorder keys and rewrite escapes. */
@@ -20,8 +21,8 @@ export function indented(json: string): string {
   let level = 0
   let length = json.length
   const newLine = (): string => {
-    if (level > DEEPEST_LEVEL) throw new Error(TOO_DEEP)
-    if ((length += 1 + 2 * level) > DECODED_BYTES) throw new Error(TOO_LARGE)
+    if (level > DEEPEST_LEVEL) throw new AppError(TOO_DEEP)
+    if ((length += 1 + 2 * level) > DECODED_BYTES) throw new AppError(TOO_LARGE)
     return `\n${'  '.repeat(level)}`
   }
   return json.replace(TOKEN, (token) => {

@@ -1,3 +1,5 @@
+import { valueMessages } from '../messages/value.ts'
+
 /** A longer value is never read at once, so it is not decoded either. */
 export const WHOLE_BYTES = 4 * 1024 * 1024
 /** The most that decompressing or decoding may produce. */
@@ -8,5 +10,5 @@ export const EDITED = { bytes: 32 * 1024, lines: 3000 } as const
 /** Escapes and hex take four characters a byte, so their parts are shorter. */
 export const PART_BYTES = { text: 128 * 1024, exact: 32 * 1024, hex: 32 * 1024 } as const
 
-export const TOO_DEEP = `it is nested deeper than ${DEEPEST_LEVEL} levels`
-export const TOO_LARGE = `it would take more than ${DECODED_BYTES / 1024 / 1024} MB`
+export const TOO_DEEP = valueMessages.tooDeep(DEEPEST_LEVEL)
+export const TOO_LARGE = valueMessages.needsTooMuchMemory(DECODED_BYTES / 1024 / 1024)

@@ -1,3 +1,4 @@
+import { AppError } from '../../shared/error.ts'
 import { inQuotes } from '../../shared/quoting/exact-text.ts'
 import { DECODED_BYTES, DEEPEST_LEVEL, TOO_DEEP, TOO_LARGE } from './limits.ts'
 
@@ -19,14 +20,14 @@ export function outline(root: unknown, shapeOf: ShapeOf): string {
   const around = new Set<unknown>()
   let length = 0
   const put = (text: string): void => {
-    if ((length += text.length) > DECODED_BYTES) throw new Error(TOO_LARGE)
+    if ((length += text.length) > DECODED_BYTES) throw new AppError(TOO_LARGE)
     pieces.push(text)
   }
   const write = (value: unknown): void => {
     if (around.has(value)) return put('<cycle>')
     const shape = shapeOf(value) ?? usualShape(value)
     if (typeof shape === 'string') return put(shape)
-    if (around.size >= DEEPEST_LEVEL) throw new Error(TOO_DEEP)
+    if (around.size >= DEEPEST_LEVEL) throw new AppError(TOO_DEEP)
     const [open, close] = shape.pairs === undefined ? '[]' : '{}'
     const outer = `\n${'  '.repeat(around.size)}`
     const [first, later] = [`${outer}  `, `,${outer}  `]

@@ -1,5 +1,7 @@
 import { unserialize } from 'php-serialize'
+import { AppError } from '../../shared/error.ts'
 import { exactText, inQuotes } from '../../shared/quoting/exact-text.ts'
+import { valueMessages } from '../messages/value.ts'
 import { outline } from './outline.ts'
 
 const CLASS_NAME = Symbol('class name')
@@ -34,7 +36,7 @@ function read(bytes: Buffer): unknown {
   } catch (error) {
     const afterType = /^Unknown type at index (\d+)/.exec((error as Error).message)?.[1]
     throw afterType !== undefined && /^[rRE]:/.test(bytes.toString('latin1', Number(afterType) - 2))
-      ? new Error('references and enums of PHP can’t be read')
+      ? new AppError(valueMessages.phpReferences)
       : error
   }
 }

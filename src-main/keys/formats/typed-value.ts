@@ -1,8 +1,10 @@
 import { isUtf8 } from 'node:buffer'
 import { asciiTrim } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
+import { AppError } from '../../shared/error.ts'
 import { splitInlineArguments } from '../../shared/quoting/inline.ts'
 import { bytesFromText } from '../../shared/text.ts'
+import { valueMessages } from '../messages/value.ts'
 import type { TypedValue } from './format-data.ts'
 import { indented, inOneLine, jsonProblem } from './json-layout.ts'
 import { EDITED } from './limits.ts'
@@ -44,7 +46,7 @@ export function typedJson(typed: TypedValue): TypedValue {
 export function bytesFromTyped({ text, as, hasBom, isCrlf, oneLine }: TypedValue): Bytes {
   if (as === 'exact') return bytesFromQuoted(text)
   const problem = as === 'json' ? jsonProblem(text) : undefined
-  if (problem !== undefined) throw new Error(`This is not JSON: ${problem}`)
+  if (problem !== undefined) throw new AppError(valueMessages.notJson(problem))
   const laidOut = as === 'json' && oneLine !== undefined ? inOneLine(text, oneLine) : text
   return bytesFromText((hasBom === true ? BOM : '') + (isCrlf === true ? laidOut.replace(/\r?\n/g, '\r\n') : laidOut))
 }
@@ -53,7 +55,6 @@ export function bytesFromTyped({ text, as, hasBom, isCrlf, oneLine }: TypedValue
 function bytesFromQuoted(text: string): Bytes {
   const line = asciiTrim(bytesFromText(text))
   const words = line.startsWith('"') && !line.includes('\0') ? splitInlineArguments(line) : undefined
-  if (words?.length !== 1)
-    throw new Error('Exact bytes stand between two double quotes. Write a quote inside them as \\".')
+  if (words?.length !== 1) throw new AppError(valueMessages.badExactBytes)
   return words[0]!
 }

@@ -3,8 +3,9 @@ import { isUnavailable, isRedirect } from '../../client/classify-error.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
+import { errorReplyText } from '../../client/local-error.ts'
 import { infoFields } from '../../client/replies/info.ts'
-import { displayText } from '../../shared/quoting/display-text.ts'
+import type { Message } from '../../shared/message.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
 import { type Routed, sendRouted } from '../../topology/connections/routed.ts'
@@ -29,7 +30,7 @@ const MAX_TYPE_BYTES = 64
 export class KeyMeter {
   limits: NodeLimits | undefined
   missedCount = 0
-  failure: string | undefined
+  failure: Message | undefined
   readonly #cluster: ClusterConnections
   readonly #node: NodeLabel
   readonly #speed: ScanSpeed
@@ -131,7 +132,7 @@ export class KeyMeter {
       return await step
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
-      this.failure = error.message
+      this.failure = error.text
       return undefined
     }
   }
@@ -140,7 +141,7 @@ export class KeyMeter {
     if (reply.type !== 'error') return
     if (this.limits !== undefined && reply.message.startsWith('ERR An LFU'))
       this.limits = { ...this.limits, countsUses: false }
-    else this.failure = displayText(reply.message, MAX_FAILURE_CHARS).text
+    else this.failure = errorReplyText(reply, MAX_FAILURE_CHARS)
   }
 }
 

@@ -1,4 +1,5 @@
 import type { JobStatus } from '../../shared/job-status.ts'
+import type { Message } from '../../shared/message.ts'
 import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
 import type { KeyFilter, WalkProgress } from '../walk/walk-data.ts'
 
@@ -50,7 +51,7 @@ export interface ShardSizes extends Amount {
   readonly missedCount: number
   /** Keys that count with no bytes, since MEMORY USAGE failed. */
   readonly unsizedCount: number
-  readonly failure: string | undefined
+  readonly failure: Message | undefined
 }
 
 export interface SlotSizes extends Amount {

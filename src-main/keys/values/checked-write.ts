@@ -2,6 +2,7 @@ import { isRedirect } from '../../client/classify-error.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
+import { valueMessages } from '../messages/value.ts'
 import { accepted, type Command, type KeyLine, lacksScripts, numberOf, ValueRefusal } from './key-line.ts'
 import { isBarred, requireRights } from './rights.ts'
 import type { EditOutcome } from './value-data.ts'
@@ -99,9 +100,7 @@ async function writeWatched(line: KeyLine, plan: CheckedWrite): Promise<EditOutc
       connection.close()
     }
   }
-  throw new ValueRefusal(
-    'The key is written so often that no edit gets through. A user who may run scripts (EVAL) can edit it.',
-  )
+  throw new ValueRefusal(valueMessages.writtenTooOften)
 }
 
 /** @returns undefined if the key was written or has moved meanwhile, so that nothing has run */

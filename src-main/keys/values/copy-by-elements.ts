@@ -2,6 +2,7 @@ import { RetryingSender } from '../bulk/retrying-sender.ts'
 import { isGap } from '../bulk/findings.ts'
 import { KeyReader } from '../bulk/key-reader.ts'
 import { KeyWriter, type WriteResult } from '../bulk/key-writer.ts'
+import { valueMessages } from '../messages/value.ts'
 import { type KeyLine, ValueRefusal } from './key-line.ts'
 import type { EditOutcome } from './value-data.ts'
 
@@ -34,8 +35,7 @@ export async function copyByElements(source: KeyLine, target: KeyLine): Promise<
     })
     .finally(() => reader.close())
   const { outcome, reason, losses = [] } = result!
-  if (outcome === 'failed')
-    throw new ValueRefusal(`RESTORE is refused, and the key can’t be copied element by element: ${reason}`)
+  if (outcome === 'failed') throw new ValueRefusal(valueMessages.cannotCopy(reason))
   if (losses.some(([finding, count]) => count > 0 && isGap(finding))) return 'lacking'
   return outcome === 'skipped' ? 'exists' : outcome
 }

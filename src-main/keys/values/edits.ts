@@ -1,9 +1,11 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
+import { errorText } from '../../shared/error.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
 import type { TypedValue } from '../formats/format-data.ts'
 import { WHOLE_BYTES } from '../formats/limits.ts'
 import { bytesFromTyped } from '../formats/typed-value.ts'
+import { valueMessages } from '../messages/value.ts'
 import { type Check, type CheckedWrite, replyIs, writeChecked, writeOnce } from './checked-write.ts'
 import { accepted, type Command, type KeyLine, numberOf, ValueRefusal } from './key-line.ts'
 import { changeItem, removeItem } from './list-edits.ts'
@@ -94,9 +96,8 @@ function addition(key: Bytes, member: NewMember): CheckedWrite {
 
 async function change(line: KeyLine, place: Place, version: string, value: Bytes): Promise<EditOutcome> {
   const { key } = line
-  if (place.type === 'stream') throw new ValueRefusal('The entries of a stream can’t be changed.')
-  if (!(parseInt(version, 10) <= WHOLE_BYTES))
-    throw new ValueRefusal('Only a value that was read whole can be changed.')
+  if (place.type === 'stream') throw new ValueRefusal(valueMessages.streamEntriesFixed)
+  if (!(parseInt(version, 10) <= WHOLE_BYTES)) throw new ValueRefusal(valueMessages.notReadWhole)
   const checks = isUnchanged(key, place, version)
   if (place.type === 'string') return writeChecked(line, { checks, writes: [['SET', key, value, 'XX', 'KEEPTTL']] })
   if (place.type === 'list') return changeItem(line, { index: place.index, version, checks }, value)
@@ -162,7 +163,7 @@ async function fieldExpiry(line: KeyLine, name: Bytes, asking: Command): Promise
 
 function remove(line: KeyLine, place: Place, version: string): Promise<EditOutcome> {
   const { key } = line
-  if (place.type === 'string') throw new ValueRefusal('A string has no members.')
+  if (place.type === 'string') throw new ValueRefusal(valueMessages.stringHasNoMembers)
   if (place.type === 'stream') return writeOnce(line, [['XDEL', key, place.id]], doneIfCounted)
   const checks = isUnchanged(key, place, version)
   if (place.type === 'list') return removeItem(line, { index: place.index, version, checks })
@@ -220,7 +221,7 @@ function doneIfCounted(reply: RespValue): EditOutcome {
 }
 
 function scoreOf(text: string): Bytes {
-  if (!SCORE.test(text)) throw new ValueRefusal('A score is a number, such as 3, -0.5, 1e6 or inf.')
+  if (!SCORE.test(text)) throw new ValueRefusal(valueMessages.badScore)
   return text
 }
 
@@ -228,6 +229,6 @@ function valueOf(typed: TypedValue): Bytes {
   try {
     return bytesFromTyped(typed)
   } catch (error) {
-    throw new ValueRefusal((error as Error).message)
+    throw new ValueRefusal(errorText(error))
   }
 }

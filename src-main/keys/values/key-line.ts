@@ -1,10 +1,15 @@
 import { isRedirect, classifyError } from '../../client/classify-error.ts'
+import type { ErrorReply } from '../../client/local-error.ts'
+import { clientMessages } from '../../client/messages.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
+import { AppError } from '../../shared/error.ts'
+import { isCoded, type Message } from '../../shared/message.ts'
 import { textFromBytes } from '../../shared/text.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { ScanSpeed } from '../../topology/connections/connections-data.ts'
 import { type Routed, sendRouted } from '../../topology/connections/routed.ts'
+import { valueMessages } from '../messages/value.ts'
 
 export type Command = readonly Bytes[]
 
@@ -12,12 +17,12 @@ export type Command = readonly Bytes[]
 const SCRIPT_WORDS = /^ERR Error running script .*@user_script: ?\d+: -?| script: ([\da-f]{40}, )?on @user_script.*$/g
 
 /** What was asked for can't be done, and nothing was changed. */
-export class ValueRefusal extends Error {
+export class ValueRefusal extends AppError {
   override readonly name = 'ValueRefusal'
   /** The server's error, if that is the reason. */
   readonly reply: RespValue | undefined
 
-  constructor(message: string, reply?: RespValue) {
+  constructor(message: Message, reply?: RespValue) {
     super(message)
     this.reply = reply
   }
@@ -55,11 +60,11 @@ export class KeyLine {
 /** @throws ValueRefusal if the reply is an error */
 export function accepted(reply: RespValue): RespValue {
   if (reply.type !== 'error') return reply
-  if (reply.message.includes('WRONGTYPE')) throw new ValueRefusal('The key has another type by now.')
+  if (reply.message.includes('WRONGTYPE')) throw new ValueRefusal(valueMessages.otherType)
   // A user who may not send ASKING is sent back and forth.
   if (isRedirect(reply.message) || classifyError(reply.message) === 'tryagain')
-    throw new ValueRefusal('The slot of this key is moving. Try again when it has arrived.')
-  throw new ValueRefusal(textFromBytes(reply.message.replace(SCRIPT_WORDS, '')), reply)
+    throw new ValueRefusal(valueMessages.slotMoving)
+  throw new ValueRefusal(reply.text ?? textFromBytes(reply.message.replace(SCRIPT_WORDS, '')), reply)
 }
 
 export function numberOf(reply: RespValue | undefined): number | undefined {
@@ -72,5 +77,9 @@ export function bytesOf(reply: RespValue | undefined): Bytes {
 
 /** Whether the script was not run because this user or this server runs none. */
 export function lacksScripts(reply: RespValue): boolean {
-  return reply.type === 'error' && /^(NOPERM|ERR unknown command|EVAL_RO was not sent)/.test(reply.message)
+  return reply.type === 'error' && (/^(NOPERM|ERR unknown command)/.test(reply.message) || isUnsentScript(reply))
+}
+
+function isUnsentScript({ text }: ErrorReply): boolean {
+  return isCoded(text) && text.code === clientMessages.notSent.code && text.params[0] === 'EVAL_RO'
 }

@@ -1,4 +1,5 @@
 import { PrimaryCheck } from '../../topology/connections/primary-check.ts'
+import { valueMessages } from '../messages/value.ts'
 import { applyEdit } from './edits.ts'
 import { KeyLine, ValueRefusal } from './key-line.ts'
 import type { Edit, EditOutcome } from './value-data.ts'
@@ -16,7 +17,7 @@ export async function applyLastingEdit(line: KeyLine, edit: Edit): Promise<EditO
   const [primary] = cluster.primaries
   const check = new PrimaryCheck(cluster)
   if (primary !== undefined && (!cluster.staysPrimary(primary) || (await check.isOvertaken(primary))))
-    throw new ValueRefusal('Sentinels are replacing the primary, so nothing was written. Try again in a moment.')
+    throw new ValueRefusal(valueMessages.failoverUnderWay)
   if (primary !== undefined) check.note(primary)
   const outcome = await applyEdit(line, edit)
   return outcome === 'done' && (await check.doubts()).length > 0 ? 'unconfirmed' : outcome

@@ -1,5 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Bytes } from '../../shared/bytes.ts'
+import type { Message } from '../../shared/message.ts'
+import { valueMessages } from '../messages/value.ts'
 import { type Check, replyIs, writeChecked, writeOnce } from './checked-write.ts'
 import { clipOf, isWhole, readClipped } from './clipped-read.ts'
 import { accepted, type Command, type KeyLine, numberOf, ValueRefusal } from './key-line.ts'
@@ -19,9 +21,6 @@ export interface SeenItem {
   readonly checks: readonly Check[]
 }
 
-const AMONG_EQUALS =
-  'The list has several items with this value. Only a user who may run EVAL, or WATCH and MULTI, can edit this one.'
-
 /** @throws ValueRefusal */
 export function changeItem(line: KeyLine, item: SeenItem, value: Bytes): Promise<EditOutcome> {
   return writeChecked(line, {
@@ -37,7 +36,7 @@ async function changeByValue(line: KeyLine, item: SeenItem, value: Bytes): Promi
   if (old === undefined) return 'changed'
   if (old === value) return 'done'
   const first = numberOf(await line.read(['LPOS', key, old]))
-  if (first !== item.index) return (await hasEquals(line, old)) ? refuse(AMONG_EQUALS) : 'changed'
+  if (first !== item.index) return (await hasEquals(line, old)) ? refuse(valueMessages.amongEqualItems) : 'changed'
   const removal = ['LREM', key, '1', old]
   await requireRights(line, [removal])
   const inserted = await writeOnce(line, [['LINSERT', key, 'BEFORE', old, value]], (reply) =>
@@ -59,7 +58,7 @@ export async function removeItem(line: KeyLine, item: SeenItem): Promise<EditOut
     return await writeChecked(line, {
       checks: item.checks,
       writes,
-      withoutTransaction: async () => (await removeByValue(line, item)) ?? refuse(AMONG_EQUALS),
+      withoutTransaction: async () => (await removeByValue(line, item)) ?? refuse(valueMessages.amongEqualItems),
     })
   } catch (error) {
     const reply = error instanceof ValueRefusal ? error.reply : undefined
@@ -110,11 +109,9 @@ async function hasEquals(line: KeyLine, value: Bytes): Promise<boolean> {
 async function valueOf(line: KeyLine, { index, version }: SeenItem): Promise<Bytes | undefined> {
   const clip = clipOf(await readClipped(line, ['LINDEX', line.key, String(index)], { wanted: 1 }))
   if (clip?.version !== version) return undefined
-  return isWhole(clip)
-    ? clip.bytes
-    : refuse('An item of this size can only be removed with LSET, in a script or a transaction.')
+  return isWhole(clip) ? clip.bytes : refuse(valueMessages.itemTooLarge)
 }
 
-function refuse(why: string): never {
+function refuse(why: Message): never {
   throw new ValueRefusal(why)
 }

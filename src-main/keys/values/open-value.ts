@@ -4,6 +4,7 @@ import type { FormatChoice } from '../formats/format-data.ts'
 import { type Formatter, isPlain } from '../formats/formatter.ts'
 import { PART_BYTES, WHOLE_BYTES } from '../formats/limits.ts'
 import { partStart, STRETCH_BYTES } from '../formats/plain-view.ts'
+import { valueMessages } from '../messages/value.ts'
 import { type Clip, clipOf, clipsOf, isWhole, listOf, readClipped } from './clipped-read.ts'
 import { accepted, bytesOf, type KeyLine, numberOf, ValueRefusal } from './key-line.ts'
 import { fieldTtls, previewOf } from './member-pages.ts'
@@ -46,7 +47,7 @@ export async function readPiece(line: KeyLine, place: Place, startByte: number):
   if (found === undefined) return null
   // For each piece of a member, the server would have to read all of it.
   if (place.type !== 'string' && !isWhole(found))
-    throw new ValueRefusal(`Only members of up to ${WHOLE_BYTES / 1024 / 1024} MB can be saved.`)
+    throw new ValueRefusal(valueMessages.memberTooLarge(WHOLE_BYTES / 1024 / 1024))
   const bytes = place.type === 'string' ? found.bytes : found.bytes.slice(startByte, startByte + PIECE_BYTES)
   return { base64: Buffer.from(bytes, 'latin1').toString('base64'), sizeBytes: found.sizeBytes, version: found.version }
 }

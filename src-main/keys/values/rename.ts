@@ -5,6 +5,7 @@ import { ConnectFailure } from '../../client/connect-failure.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { FOREIGN_DUMP, WRITE_TOLERANCE_MS } from '../bulk/key-writer.ts'
 import { WHOLE_BYTES } from '../formats/limits.ts'
+import { valueMessages } from '../messages/value.ts'
 import { type Check, replyIs, writeChecked, writeOnce } from './checked-write.ts'
 import { type Clip, clipOf, isWhole, readClipped } from './clipped-read.ts'
 import { copyByElements, readThrough } from './copy-by-elements.ts'
@@ -16,11 +17,8 @@ import { versionOf } from './version.ts'
 
 /** DUMP holds the server up while it runs, so a key that is clearly too large is not even tried. */
 const MAX_MEMORY_BYTES = 8 * WHOLE_BYTES
-const TOO_LARGE = `The new name is in another slot, and only keys of up to ${WHOLE_BYTES / 1024 / 1024} MB are moved there. A name with the same hash tag works for any size.`
+const TOO_LARGE = valueMessages.tooLargeToRename(WHOLE_BYTES / 1024 / 1024)
 
-const NOT_KEPT = 'The copy under the new name was gone at once, as on a node that evicts keys. The key keeps its name.'
-const LACKING =
-  'RESTORE is refused, and other commands can’t copy all of this stream’s pending entries or IDMP state. The key keeps its name.'
 /** By how much two readings of one expiry may differ, beyond the time that they took. */
 const EXPIRY_SLACK_MS = 50
 const MAX_READS = 3
@@ -116,7 +114,8 @@ async function finish(
 ): Promise<EditOutcome | ValueRefusal> {
   const { head, dump, deletion } = original
   const copy = await readHead(target)
-  if (copy.type === 'none') return (await readHead(source)).type === 'none' ? 'gone' : new ValueRefusal(NOT_KEPT)
+  if (copy.type === 'none')
+    return (await readHead(source)).type === 'none' ? 'gone' : new ValueRefusal(valueMessages.copyGone)
   if (copy.type !== head.type || copy.length !== head.length || outlives(copy, original)) return 'both'
   if (!(await isReplicated(target, copy, writtenOver))) return 'both'
   const sameExpiry = await expiryCheck(source, original)
@@ -157,7 +156,7 @@ async function takeBack(source: KeyLine, target: KeyLine): Promise<EditOutcome |
     DELETIONS.map((name) => [name, target.key]),
     numberOf,
   )) === 1
-    ? new ValueRefusal(LACKING)
+    ? new ValueRefusal(valueMessages.streamStateLacking)
     : 'both'
 }
 

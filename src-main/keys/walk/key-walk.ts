@@ -4,10 +4,12 @@ import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import { parseClusterNodes } from '../../client/replies/nodes.ts'
 import { ConnectFailure, unlessLost } from '../../client/connect-failure.ts'
+import { localError } from '../../client/local-error.ts'
+import type { Message } from '../../shared/message.ts'
 import { BUSY_SHARES } from '../../topology/connections/pace.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
-import { NO_PRIMARY } from '../../topology/connections/routed.ts'
+import { topologyMessages } from '../../topology/messages.ts'
 import type { Topology } from '../../topology/topology.ts'
 import { NodeScan, ScanRefusal } from './node-scan.ts'
 import type { KeyFilter, ShardProgress, WalkProgress } from './walk-data.ts'
@@ -27,7 +29,7 @@ interface Lane {
   state: ShardProgress['state']
   foundCount: number
   restartCount: number
-  failure: string | undefined
+  failure: Message | undefined
 }
 
 /** Longer than a failover takes with the usual node timeout of 15 s. */
@@ -147,7 +149,7 @@ export class KeyWalk {
       } catch (error) {
         if (!(error instanceof ConnectFailure || error instanceof ScanRefusal)) throw error
         giveUpAtMs ??= performance.now() + this.#retryTimeoutMs(lane.node)
-        lane.failure = error.message
+        lane.failure = error.text
         lane.state = mayRetry(error) && performance.now() < giveUpAtMs ? 'waiting' : 'failed'
         if (lane.state === 'failed') return undefined
         this.#cluster.markStale()
@@ -161,7 +163,7 @@ export class KeyWalk {
   #primaryOf({ node }: Lane): NodeLabel {
     const { primaries, topology } = this.#cluster
     if (topology.kind === 'cluster') return primaries.find(({ shard }) => shard === node.shard) ?? node
-    if (primaries[0] === undefined) throw new ScanRefusal(NO_PRIMARY, false)
+    if (primaries[0] === undefined) throw new ScanRefusal(localError(topologyMessages.noPrimary), false)
     return primaries[0]
   }
 

@@ -1,12 +1,14 @@
 import { isTransient } from '../../client/classify-error.ts'
+import { type ErrorReply, errorReplyText, localError } from '../../client/local-error.ts'
+import { clientMessages } from '../../client/messages.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { sameAddress } from '../../shared/address.ts'
-import { displayText } from '../../shared/quoting/display-text.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { scanPage } from '../../client/scan.ts'
+import { AppError } from '../../shared/error.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
 import { sendRouted } from '../../topology/connections/routed.ts'
@@ -21,12 +23,12 @@ const MAX_FAILURE_CHARS = 300
 const FORBIDDEN_KEY = /^NOPERM .*permissions to access/i
 
 /** A node has answered with an error. */
-export class ScanRefusal extends Error {
+export class ScanRefusal extends AppError {
   override readonly name = 'ScanRefusal'
   readonly mayRetry: boolean
 
-  constructor(message: Bytes, mayRetry = isTransient(message)) {
-    super(displayText(message, MAX_FAILURE_CHARS).text)
+  constructor(reply: ErrorReply, mayRetry = isTransient(reply.message)) {
+    super(errorReplyText(reply, MAX_FAILURE_CHARS))
     this.mayRetry = mayRetry
   }
 }
@@ -73,8 +75,8 @@ export class NodeScan {
     })
     if (!('rejected' in page)) return this.#finish(await this.#matching(page.keys, withType), page.cursor)
     const { rejected } = page
-    if (rejected.type !== 'error') throw new ScanRefusal('the reply to SCAN is not a cursor with keys')
-    if (!withType || !/^ERR (syntax|unknown type)/.test(rejected.message)) throw new ScanRefusal(rejected.message)
+    if (rejected.type !== 'error') throw new ScanRefusal(localError(clientMessages.badScanReply))
+    if (!withType || !/^ERR (syntax|unknown type)/.test(rejected.message)) throw new ScanRefusal(rejected)
     this.#canScanForType = false
     return []
   }
@@ -126,7 +128,7 @@ export class NodeScan {
         this.forbiddenCount++
         return false
       }
-      if (reply.type === 'error') throw new ScanRefusal(reply.message, fate === 'answered' ? undefined : true)
+      if (reply.type === 'error') throw new ScanRefusal(reply, fate === 'answered' ? undefined : true)
       // A key on a node that doesn't serve its slot can't be asked about. It stays, so that a job reports it as it would without the filter.
       const isStray = !isAsked && !sameAddress(at!, this.#node) && ['none', '-2'].includes(replyBytes(reply) ?? '')
       return isStray || isKept(replyBytes(reply))

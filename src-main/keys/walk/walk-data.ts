@@ -1,4 +1,5 @@
 import type { JobEnd } from '../../shared/job-status.ts'
+import type { Message } from '../../shared/message.ts'
 import type { NodeLabel, ScanLoad } from '../../topology/connections/connections-data.ts'
 
 /** Which keys are meant. A key must meet all that is given. */
@@ -28,7 +29,7 @@ export interface ShardProgress {
   /** How often the scan began anew, because a cursor is worth nothing on another server or after a restart. */
   readonly restartCount: number
   /** The last thing that went wrong, also if the scan got over it. */
-  readonly failure: string | undefined
+  readonly failure: Message | undefined
   readonly load: ScanLoad
 }
 

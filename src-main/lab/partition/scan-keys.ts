@@ -1,4 +1,5 @@
-import { refusalFailure, foreignFailure } from '../../client/connect-failure.ts'
+import { ConnectFailure, refusalFailure, foreignFailure } from '../../client/connect-failure.ts'
+import { clientMessages } from '../../client/messages.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
 import { mapConcurrently } from '../../shared/concurrency.ts'
@@ -39,10 +40,9 @@ async function sampleNode(
   const connection = await NodeConnection.open({ ...options, commandTimeoutMs: ASK_TIMEOUT_MS })
   const keys: Bytes[] = []
   const refuse = (reply: RespValue): never => {
-    throw refusalFailure(
-      reply.type === 'error' ? reply.message : 'the reply to SCAN is not a cursor with keys',
-      address,
-    )
+    throw reply.type === 'error'
+      ? refusalFailure(reply.message, address)
+      : new ConnectFailure('refused', address, clientMessages.badScanReply)
   }
   let cursor = '0'
   let callCount = 0

@@ -7,6 +7,7 @@ import { mapConcurrently } from '../../shared/concurrency.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { cutBytes } from '../../keys/sizes/cut-bytes.ts'
+import type { Message } from '../../shared/message.ts'
 import type { ActiveChannel, ActiveChannels } from './listening-data.ts'
 import { reasonOf } from './error-text.ts'
 import { MAX_CHANNEL_BYTES } from './subscriber.ts'
@@ -22,7 +23,7 @@ const NODES_AT_ONCE = 16
 /** A node only knows its own subscribers. So all are asked for their channels first, and then all for the subscribers of each. */
 export async function activeChannels(cluster: ClusterConnections, pattern: Bytes): Promise<ActiveChannels> {
   const { nodes, topology } = cluster
-  const failures = new Map<NodeLabel, string>()
+  const failures = new Map<NodeLabel, Message>()
   const names = KINDS.map(() => new Set<Bytes>())
   let isCut = false
   const answering = await mapConcurrently(nodes, NODES_AT_ONCE, async (node) => {
@@ -73,7 +74,7 @@ async function ask(
   cluster: ClusterConnections,
   node: NodeLabel,
   commands: readonly (readonly Bytes[])[],
-  failures: Map<NodeLabel, string>,
+  failures: Map<NodeLabel, Message>,
 ): Promise<RespValue[]> {
   try {
     const connection = await cluster.open(node)
@@ -86,7 +87,7 @@ async function ask(
     return replies
   } catch (error) {
     if (!(error instanceof ConnectFailure)) throw error
-    failures.set(node, error.message)
+    failures.set(node, error.text)
     return []
   }
 }

@@ -10,7 +10,9 @@ import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { healthyNodes } from './healthy-nodes.ts'
 import type { ChannelKind, Gap, Subscription } from './listening-data.ts'
 import { isTransient } from '../../client/classify-error.ts'
+import { clientMessages } from '../../client/messages.ts'
 import { nextHop } from '../../client/next-hop.ts'
+import type { Message } from '../../shared/message.ts'
 import { reasonOf } from './error-text.ts'
 
 /** A subscription that the user wants. */
@@ -18,7 +20,7 @@ export interface Wish {
   readonly kind: ChannelKind
   readonly name: Bytes
   state: Subscription['state']
-  reason: string | undefined
+  reason: Message | undefined
   messageCount: number
 }
 
@@ -107,7 +109,7 @@ export class ChannelLink {
   }
 
   async #listenAt(node: NodeLabel | undefined): Promise<void> {
-    if (node === undefined) return this.#break('lost', 'no node serves this channel')
+    if (node === undefined) return this.#break('lost', clientMessages.channelNotServed)
     this.node = node
     try {
       const connection = await this.#cluster.open(node)
@@ -118,10 +120,10 @@ export class ChannelLink {
       connection.listen((reply) => this.#connection === connection && this.#hear(reply))
       for (const wish of this.#wishes) if (wish.state !== 'refused') this.#subscribe(wish)
       const failure = await new Promise<ConnectFailure>((resolve) => connection.onClosed(resolve))
-      if (this.#connection === connection) this.#break('lost', failure.message)
+      if (this.#connection === connection) this.#break('lost', failure.text)
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
-      this.#break('lost', error.message)
+      this.#break('lost', error.text)
     }
   }
 
@@ -186,7 +188,7 @@ export class ChannelLink {
   #beat(): void {
     if (this.#connection === undefined) return
     if (++this.#silentBeats > MAX_SILENT_BEATS)
-      return this.#break('lost', `no reply within ${MAX_SILENT_BEATS * BEAT_MS} ms`)
+      return this.#break('lost', clientMessages.noReply(MAX_SILENT_BEATS * BEAT_MS))
     this.node = this.#cluster.labelAt(this.node!)
     if (this.#hasOwnerChanged()) return this.#break('moved')
     this.#send(['PING'], undefined)
@@ -202,7 +204,7 @@ export class ChannelLink {
     )
   }
 
-  #break(kind: 'moved' | 'lost', reason?: string): void {
+  #break(kind: 'moved' | 'lost', reason?: Message): void {
     const connection = this.#connection
     this.#connection = this.#last = undefined
     connection?.close()

@@ -1,6 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { formatAddress } from '../../shared/address.ts'
 import { BYTE_ORDER_MARK, type Cell, csvLine } from '../../shared/csv.ts'
+import { english } from '../../shared/message.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
 import type { Line } from './listening-data.ts'
 
@@ -50,7 +51,7 @@ function cellsOf(line: Line, what: 'message' | 'command'): Cell[] {
     ]
   const notes = {
     moved: 'gap begins: the slot has moved',
-    lost: `gap begins: ${line.reason}`,
+    lost: `gap begins: ${english(line.reason ?? '')}`,
     back: `gap ends after ${line.lastedMs} ms`,
   }
   return [line.names.length === 0 ? undefined : line.names.join(' '), undefined, undefined, notes[line.kind]]

@@ -1,3 +1,4 @@
+import type { Message } from '../../shared/message.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 
 /* Names and texts are written as `exactText` writes them. */
@@ -23,7 +24,7 @@ export interface Gap {
   readonly node: NodeLabel
   /** The subscriptions that it is about. None for MONITOR. */
   readonly names: readonly string[]
-  readonly reason?: string | undefined
+  readonly reason?: Message | undefined
   /** For `back`: how long nobody listened. */
   readonly lastedMs?: number | undefined
 }
@@ -59,7 +60,7 @@ export interface Subscription {
   readonly slot: number | undefined
   readonly state: 'seeking' | 'listening' | 'refused'
   readonly node: NodeLabel | undefined
-  readonly reason: string | undefined
+  readonly reason: Message | undefined
   readonly messageCount: number
 }
 
@@ -87,14 +88,14 @@ export interface ActiveChannels {
   readonly isCut: boolean
   /** Servers only tell how many patterns there are. */
   readonly patterns: readonly { readonly node: NodeLabel; readonly count: number }[]
-  readonly failures: readonly { readonly node: NodeLabel; readonly reason: string }[]
+  readonly failures: readonly { readonly node: NodeLabel; readonly reason: Message }[]
 }
 
 export interface MonitoredNode {
   readonly node: NodeLabel
   /** `silent`: the connection stands, but the node doesn't answer. */
   readonly state: 'connecting' | 'listening' | 'silent' | 'lost' | 'refused' | 'ended'
-  readonly reason: string | undefined
+  readonly reason: Message | undefined
   readonly lineCount: number
   readonly linesPerS: number
   readonly bytesPerS: number

@@ -10,6 +10,7 @@ import { LineCutter } from './line-cutter.ts'
 import type { Gap, MonitoredNode } from './listening-data.ts'
 import type { RawLine } from './monitor-line.ts'
 import { isTransient } from '../../client/classify-error.ts'
+import type { Message } from '../../shared/message.ts'
 import { reasonOf } from './error-text.ts'
 
 export interface MonitorEars {
@@ -27,7 +28,7 @@ export class NodeMonitor {
   #node: NodeLabel
   #connection: NodeConnection | undefined
   #state: MonitoredNode['state'] = 'connecting'
-  #reason: string | undefined
+  #reason: Message | undefined
   #isOver = false
   #lostAtMs: number | undefined
   #lineCount = 0
@@ -56,7 +57,7 @@ export class NodeMonitor {
     while (!this.#isOver) {
       const failure = await this.#listen()
       if (this.#isOver) return
-      this.#lose(failure.message)
+      this.#lose(failure.text)
       await sleep(RETRY_MS, undefined, { ref: false })
     }
   }
@@ -140,7 +141,7 @@ export class NodeMonitor {
     this.stop()
   }
 
-  #lose(reason: string): void {
+  #lose(reason: Message): void {
     if (this.#lostAtMs === undefined)
       this.#ears.onGap({ kind: 'lost', atMs: Date.now(), node: this.#node, names: [], reason })
     this.#lostAtMs ??= Date.now()

@@ -1,4 +1,6 @@
+import { clientMessages } from '../../client/messages.ts'
 import type { Bytes } from '../../shared/bytes.ts'
+import type { Message } from '../../shared/message.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import { sendRouted } from '../../topology/connections/routed.ts'
 import { healthyNodes } from './healthy-nodes.ts'
@@ -11,12 +13,12 @@ export async function publish(
   kind: 'channel' | 'shard',
   channel: Bytes,
   message: Bytes,
-): Promise<Published | string> {
+): Promise<Published | Message> {
   const command = { key: channel, args: [kind === 'shard' ? 'SPUBLISH' : 'PUBLISH', channel, message] }
   const { reply, fate, at } = (
     await sendRouted(cluster, [command], { first: kind === 'shard' ? undefined : healthyNodes(cluster)[0] })
   )[0]!
   if (reply.type === 'integer') return { node: cluster.labelAt(at!), receiverCount: Number(reply.value) }
-  const reason = reply.type === 'error' ? reasonOf(reply.message) : 'the reply is not a number'
-  return fate === 'lost' ? `the message may or may not have been published: ${reason}` : reason
+  const reason = reply.type === 'error' ? (reply.text ?? reasonOf(reply.message)) : clientMessages.replyNotANumber
+  return fate === 'lost' ? clientMessages.publishUncertain(reason) : reason
 }

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../shared/bytes.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
+import { clientMessages } from '../../client/messages.ts'
 import type { NodeAddress } from '../../shared/address.ts'
 import { withTimeout } from '../../shared/timeout.ts'
 import type { ClientPort } from '../client/client-port.ts'
@@ -241,7 +242,7 @@ export class Forwarder implements Sender {
   /** A late reply could still change the link's login or transaction. */
   #giveUpOn(node: NodeAddress): ConnectFailure {
     this.#links.get(node)?.close()
-    return new ConnectFailure('timeout', node, `no reply within ${HUNG_MS} ms`)
+    return new ConnectFailure('timeout', node, clientMessages.noReply(HUNG_MS))
   }
 
   /** Tries each primary in turn. */

@@ -4,6 +4,8 @@ import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { Credentials } from '../../client/credentials.ts'
+import type { Message } from '../../shared/message.ts'
+import { sandboxMessages } from '../messages.ts'
 import { SandboxRefusal } from '../refusal.ts'
 import { provideCertificates } from './tls-files.ts'
 import { OWN_USER, readUsers, userNames } from './users.ts'
@@ -46,7 +48,7 @@ export function accessIn(sandboxPath: string): SandboxAccess {
     return JSON.parse(readFileSync(path, 'utf8')) as SandboxAccess
   } catch {
     // The parser's message would quote the file.
-    throw new SandboxRefusal('NODE_FAILED', `${path} can't be read`)
+    throw new SandboxRefusal('NODE_FAILED', sandboxMessages.unreadable(path))
   }
 }
 
@@ -62,10 +64,7 @@ export async function prepareAccess(
   const access = isKept ? accessIn(path) : asked
   const difference = differenceOf(options, asked, access)
   if (difference !== undefined)
-    throw new SandboxRefusal(
-      'NAME_TAKEN',
-      `"${name}" has kept data of nodes ${difference}; leave that option out, or take another name`,
-    )
+    throw new SandboxRefusal('NAME_TAKEN', sandboxMessages.keptWithOtherAccess(name, difference))
   if (!isKept && !isOpen(access)) {
     writeFileSync(join(path, `${ACCESS_FILE}.new`), JSON.stringify(access), { mode: 0o600 })
     renameSync(join(path, `${ACCESS_FILE}.new`), join(path, ACCESS_FILE))
@@ -78,7 +77,7 @@ function accessOf({ tls = false, password, acl }: AccessOptions): SandboxAccess 
   if (typeof tls !== 'boolean')
     throw new SandboxRefusal('BAD_OPTIONS', 'tls is true or false: a sandbox makes its own certificates')
   if (password !== undefined && (typeof password !== 'string' || password === ''))
-    throw new SandboxRefusal('BAD_OPTIONS', 'the password must be a text that is not empty')
+    throw new SandboxRefusal('BAD_OPTIONS', sandboxMessages.emptyPassword)
   if (acl === undefined) return { tls, password }
   const lines = readUsers(String(acl))
   if (password !== undefined && userNames(lines).includes('default'))
@@ -93,11 +92,11 @@ function differenceOf(
   { tls }: AccessOptions,
   { password, users }: SandboxAccess,
   kept: SandboxAccess,
-): string | undefined {
-  if (tls !== undefined && tls !== kept.tls) return kept.tls ? 'with TLS' : 'without TLS'
+): Message | undefined {
+  if (tls !== undefined && tls !== kept.tls) return kept.tls ? sandboxMessages.withTls : sandboxMessages.withoutTls
   if (password !== undefined && password !== kept.password)
-    return kept.password === undefined ? 'without a password' : 'with another password'
+    return kept.password === undefined ? sandboxMessages.withoutPassword : sandboxMessages.withOtherPassword
   if (users === undefined || isDeepStrictEqual(users.lines.filter(Boolean), kept.users?.lines.filter(Boolean)))
     return undefined
-  return kept.users === undefined ? 'without an ACL file' : 'with other users'
+  return kept.users === undefined ? sandboxMessages.withoutAcl : sandboxMessages.withOtherUsers
 }

@@ -1,12 +1,13 @@
+import type { Message } from '../../shared/message.ts'
+import { sandboxMessages } from '../messages.ts'
 import type { BarredFaults, FaultBar } from './fault-data.ts'
 
 const ONLY_EMBEDDED = { 'disk-full': 'embedded-only', 'clock-jump': 'embedded-only' } as const
 const ONLY_WITH_RELAY = { cut: 'needs-relay', slow: 'needs-relay', lossy: 'needs-relay' } as const
 
-export const BAR_WORDS: Readonly<Record<FaultBar, string>> = {
-  'needs-relay':
-    'the links between real servers can only be disturbed if their sandbox was started with a relay (--relay)',
-  'embedded-only': "a real server uses this machine's own disk and clock; only built-in nodes can have this fault",
+export const BAR_WORDS: Readonly<Record<FaultBar, Message>> = {
+  'needs-relay': sandboxMessages.needsRelay,
+  'embedded-only': sandboxMessages.embeddedOnly,
 }
 
 /** The faults that such a sandbox can't have. */

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { NO_FAULTS } from '../../engine/faults/standing-faults.ts'
+import { sandboxMessages } from '../messages.ts'
 import { SandboxRefusal } from '../refusal.ts'
 import type { SandboxNodes } from '../sandbox-nodes.ts'
 import { BAR_WORDS, barredFaultsOf } from './barred.ts'
@@ -57,17 +58,13 @@ export class SandboxFaults {
     if (bar !== undefined) throw new SandboxRefusal('UNSUPPORTED', BAR_WORDS[bar])
     const isLinkFault = fault.kind === 'cut' || fault.kind === 'slow' || fault.kind === 'lossy'
     if (isLinkFault && waysOf(fault, allPorts).length === 0)
-      throw new SandboxRefusal('BAD_OPTIONS', 'these are all nodes of the sandbox, so none is left for the other side')
+      throw new SandboxRefusal('BAD_OPTIONS', sandboxMessages.noOtherSide)
   }
 
   /** An orderly stop promises to keep the keys. On a full disk it would lose them without a word. */
   #checkCanSave(ports: readonly number[]): void {
     const full = ports.find((port) => this.#standing.fullDisks.includes(port) && this.#setting.nodes.isUp(port))
-    if (full !== undefined)
-      throw new SandboxRefusal(
-        'UNSUPPORTED',
-        `node ${full} can't save its keys, because its disk is full; heal it first, or kill it`,
-      )
+    if (full !== undefined) throw new SandboxRefusal('UNSUPPORTED', sandboxMessages.diskFull(full))
   }
 
   async #onEach({ kind, ports }: RunningFault): Promise<void> {

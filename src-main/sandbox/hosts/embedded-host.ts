@@ -8,6 +8,7 @@ import type { NodeEndListener, NodeHost, NodeSpec } from './node-host.ts'
 import { NodeThread } from './node-thread.ts'
 import { workerEntry } from './worker-entry.ts'
 import { least } from '../../shared/extremes.ts'
+import { sandboxMessages } from '../messages.ts'
 
 /** A node starts in milliseconds, but on a busy machine its thread may have to wait. */
 const START_TIMEOUT_MS = 60_000
@@ -32,10 +33,10 @@ export class EmbeddedHost implements NodeHost {
   }
 
   start(spec: NodeSpec): Promise<void> {
-    if (this.#isClosed) return Promise.reject(new SandboxRefusal('CANCELLED', 'the sandbox is stopping'))
+    if (this.#isClosed) return Promise.reject(new SandboxRefusal('CANCELLED', sandboxMessages.notRunning('stopping')))
     // A thread takes much longer to start than a node. So all of them start with the first node, even if the others come later.
     this.#threads.forEach((thread, place) => thread ?? this.#openThread(place))
-    return withDeadline(this.#leastLoaded().start(spec), START_TIMEOUT_MS, `starting node ${spec.port}`)
+    return withDeadline(this.#leastLoaded().start(spec), START_TIMEOUT_MS, sandboxMessages.startingNode(spec.port))
   }
 
   async found(plan: (nodeIdOf: (port: number) => string) => readonly FoundingMember[]): Promise<void> {
@@ -44,7 +45,7 @@ export class EmbeddedHost implements NodeHost {
     await withDeadline(
       founding.then(() => undefined),
       FOUND_TIMEOUT_MS,
-      'making a cluster of the nodes',
+      sandboxMessages.formingCluster,
     )
   }
 
@@ -79,7 +80,7 @@ export class EmbeddedHost implements NodeHost {
     await withDeadline(
       Promise.all(this.#threads.map((thread) => thread?.impose(faults))),
       FAULT_TIMEOUT_MS,
-      'causing the fault',
+      sandboxMessages.causingFault,
     )
   }
 
@@ -91,19 +92,19 @@ export class EmbeddedHost implements NodeHost {
 
   async #setPaused(port: number, on: boolean): Promise<void> {
     const thread = this.#threads.find((candidate) => candidate?.has(port))
-    if (thread === undefined) throw new SandboxRefusal('UNSUPPORTED', `node ${port} is not running`)
-    await withDeadline(thread.pause(port, on), FAULT_TIMEOUT_MS, 'causing the fault')
+    if (thread === undefined) throw new SandboxRefusal('UNSUPPORTED', sandboxMessages.nodeNotRunning(port))
+    await withDeadline(thread.pause(port, on), FAULT_TIMEOUT_MS, sandboxMessages.causingFault)
   }
 
   #nodeIdOf(port: number): string {
     const nodeId = this.#threads.map((thread) => thread?.nodeIdOf(port)).find((id) => id !== undefined)
-    if (nodeId === undefined) throw new SandboxRefusal('NODE_FAILED', `node ${port} is not running in cluster mode`)
+    if (nodeId === undefined) throw new SandboxRefusal('NODE_FAILED', sandboxMessages.notInClusterMode(port))
     return nodeId
   }
 
   async #end(port: number, how: 'stop' | 'kill', timeoutMs = END_TIMEOUT_MS): Promise<void> {
     const thread = this.#threads.find((candidate) => candidate?.has(port))
-    await withDeadline(thread?.end(port, how) ?? Promise.resolve(), timeoutMs, `stopping node ${port}`)
+    await withDeadline(thread?.end(port, how) ?? Promise.resolve(), timeoutMs, sandboxMessages.stoppingNode(port))
   }
 
   /** The thread with the fewest nodes. One that died counts as unused and is replaced. */

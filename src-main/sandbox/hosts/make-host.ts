@@ -1,4 +1,5 @@
 import { findOnPath } from '../engines.ts'
+import { sandboxMessages } from '../messages.ts'
 import { SANDBOX_MODES } from '../modes/modes.ts'
 import type { SandboxPlan } from '../options.ts'
 import { SandboxRefusal } from '../refusal.ts'
@@ -12,10 +13,7 @@ export function makeHost({ engine, threads, relay, mode }: SandboxPlan, onEnd: N
   if (engine === 'embedded') return new EmbeddedHost(threads, onEnd)
   const program = findOnPath(engine)
   if (program === undefined) {
-    throw new SandboxRefusal(
-      'ENGINE_MISSING',
-      `${engine} is not on PATH; install it, or use the embedded engine, which needs nothing`,
-    )
+    throw new SandboxRefusal('ENGINE_MISSING', sandboxMessages.notOnPath(engine))
   }
   return relay ? new RelayedHost(program, SANDBOX_MODES[mode].hasBus === true, onEnd) : new ProcessHost(program, onEnd)
 }

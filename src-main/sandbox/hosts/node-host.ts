@@ -1,6 +1,7 @@
 import type { SendBusReport } from '../../engine/bus-batches.ts'
 import type { FoundingMember } from '../../engine/cluster/admin/command.ts'
 import type { SendRedirects } from '../../engine/redirect-batches.ts'
+import type { Message } from '../../shared/message.ts'
 import type { StandingFaults } from '../faults/fault-data.ts'
 
 /** What a host needs to know to run a node. */
@@ -17,7 +18,7 @@ export interface NodeSpec {
 export interface NodeEnd {
   /** crashed: the node failed, or its thread or process did. stopped: somebody told it to shut down. */
   readonly status: 'crashed' | 'stopped'
-  readonly reason: string
+  readonly reason: Message
 }
 
 /**

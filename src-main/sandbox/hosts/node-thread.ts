@@ -3,7 +3,9 @@ import type { SendBusReport } from '../../engine/bus-batches.ts'
 import type { FoundingMember } from '../../engine/cluster/admin/command.ts'
 import type { SendRedirects } from '../../engine/redirect-batches.ts'
 import type { WorkerReport, WorkerRequest } from '../../engine/worker-messages.ts'
+import type { Message } from '../../shared/message.ts'
 import type { StandingFaults } from '../faults/fault-data.ts'
+import { sandboxMessages } from '../messages.ts'
 import { SandboxRefusal } from '../refusal.ts'
 import type { NodeEndListener, NodeSpec } from './node-host.ts'
 
@@ -26,7 +28,7 @@ export class NodeThread {
   #founding: Waiter | undefined
   #onRedirects: SendRedirects | undefined
   #onBus: SendBusReport | undefined
-  #endedBecause: string | undefined
+  #endedBecause: Message | undefined
 
   constructor(entry: string, onEnd: NodeEndListener) {
     this.#onEnd = onEnd
@@ -40,7 +42,7 @@ export class NodeThread {
     })
     this.#worker.on('message', (report: WorkerReport) => this.#onReport(report))
     this.#worker.on('error', (failure) => this.#fail(failure.message))
-    this.#worker.on('exit', (code) => this.#fail(`its thread ended with code ${code}`))
+    this.#worker.on('exit', (code) => this.#fail(sandboxMessages.threadEnded(code)))
   }
 
   get isAlive(): boolean {
@@ -107,7 +109,7 @@ export class NodeThread {
   /** Ends the thread with all its nodes. This was asked for, so no crash is reported. */
   async terminate(): Promise<void> {
     this.#running.clear()
-    this.#fail('the sandbox is stopping')
+    this.#fail(sandboxMessages.notRunning('stopping'))
     await this.#worker.terminate()
   }
 
@@ -128,7 +130,7 @@ export class NodeThread {
     if (report.kind === 'done') return this.#asking.shift()?.resolve()
     if (report.kind === 'founded') {
       if (report.refusal === undefined) this.#founding?.resolve()
-      else this.#founding?.reject(new SandboxRefusal('NODE_FAILED', `a node would not join: ${report.refusal}`))
+      else this.#founding?.reject(new SandboxRefusal('NODE_FAILED', sandboxMessages.wouldNotJoin(report.refusal)))
       return
     }
     if (report.kind === 'redirects') {
@@ -152,11 +154,11 @@ export class NodeThread {
         settle(this.#starting, port)?.reject(startRefusal(port, report.code, report.reason))
         return
       case 'stopped':
-        this.#ended(port, 'stopped', 'it was told to shut down')
+        this.#ended(port, 'stopped', sandboxMessages.toldToShutDown)
         return
       case 'crashed':
         settle(this.#starting, port)?.reject(
-          new SandboxRefusal('NODE_FAILED', `node ${port} crashed: ${report.reason}`),
+          new SandboxRefusal('NODE_FAILED', sandboxMessages.crashed(port, report.reason)),
         )
         this.#ended(port, 'crashed', report.reason)
         return
@@ -164,20 +166,20 @@ export class NodeThread {
     }
   }
 
-  #ended(port: number, status: 'stopped' | 'crashed', reason: string): void {
+  #ended(port: number, status: 'stopped' | 'crashed', reason: Message): void {
     const wasRunning = this.#running.delete(port)
     const waiter = settle(this.#ending, port)
     if (waiter !== undefined) waiter.resolve()
     else if (wasRunning) this.#onEnd(port, { status, reason })
   }
 
-  #fail(reason: string): void {
+  #fail(reason: Message): void {
     this.#endedBecause ??= reason
     for (const waiter of this.#asking.splice(0)) waiter.resolve()
     this.#founding?.reject(new SandboxRefusal('NODE_FAILED', this.#endedBecause))
     for (const port of [...this.#starting.keys()]) {
       settle(this.#starting, port)?.reject(
-        new SandboxRefusal('NODE_FAILED', `node ${port} did not start: ${this.#endedBecause}`),
+        new SandboxRefusal('NODE_FAILED', sandboxMessages.didNotStart(port, this.#endedBecause)),
       )
     }
     for (const port of [...this.#running]) this.#ended(port, 'crashed', this.#endedBecause)
@@ -191,7 +193,6 @@ function settle(waiters: Map<number, Waiter>, port: number): Waiter | undefined 
 }
 
 function startRefusal(port: number, code: string, reason: string): SandboxRefusal {
-  if (code === 'EADDRINUSE')
-    return new SandboxRefusal('PORT_IN_USE', `port ${port} or its bus port is in use: ${reason}`)
-  return new SandboxRefusal('NODE_FAILED', `node ${port} did not start: ${reason}`)
+  if (code === 'EADDRINUSE') return new SandboxRefusal('PORT_IN_USE', sandboxMessages.portOrBusPortInUse(port, reason))
+  return new SandboxRefusal('NODE_FAILED', sandboxMessages.didNotStart(port, reason))
 }

@@ -2,6 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process'
 import { connect } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { asciiTrim } from '../../shared/ascii.ts'
+import { sandboxMessages } from '../messages.ts'
 import { SandboxRefusal } from '../refusal.ts'
 import { withDeadline } from './deadline.ts'
 import type { NodeEndListener, NodeHost, NodeSpec } from './node-host.ts'
@@ -36,21 +37,21 @@ export class ProcessHost implements NodeHost {
   }
 
   async start(spec: NodeSpec): Promise<void> {
-    if (this.#isClosed) throw new SandboxRefusal('CANCELLED', 'the sandbox is stopping')
+    if (this.#isClosed) throw new SandboxRefusal('CANCELLED', sandboxMessages.notRunning('stopping'))
     const server = this.#spawn(spec)
     const hasStarted = untilListening(spec, () => server.hasEnded)
-    if (await withDeadline(hasStarted, START_TIMEOUT_MS, `starting node ${spec.port}`)) return
+    if (await withDeadline(hasStarted, START_TIMEOUT_MS, sandboxMessages.startingNode(spec.port))) return
     const unknown = /^>>> '(tls-port|aclfile) /m.exec(server.output)?.[1]
     if (unknown !== undefined)
-      throw new SandboxRefusal(
-        'UNSUPPORTED',
-        `${this.#program} has no ${unknown === 'aclfile' ? 'ACL users' : 'TLS'}; use a build that has, or the embedded engine`,
-      )
+      throw new SandboxRefusal('UNSUPPORTED', sandboxMessages.lacksFeature(this.#program, unknown === 'aclfile'))
     if (/^>>> 'bind-source-addr /m.test(server.output))
-      throw new SandboxRefusal('UNSUPPORTED', `${this.#program} is too old for a relay, which needs Redis 7 or Valkey`)
+      throw new SandboxRefusal('UNSUPPORTED', sandboxMessages.tooOldForRelay(this.#program))
     const [words = ''] = asciiTrim(server.output).split('\n').slice(-1)
     const code = /Address already in use|EADDRINUSE/.test(server.output) ? 'PORT_IN_USE' : 'NODE_FAILED'
-    throw new SandboxRefusal(code, `node ${spec.port} did not start: ${words === '' ? 'it said nothing' : words}`)
+    throw new SandboxRefusal(
+      code,
+      sandboxMessages.didNotStart(spec.port, words === '' ? sandboxMessages.saidNothing : words),
+    )
   }
 
   async stop(port: number, timeoutMs = STOP_TIMEOUT_MS): Promise<void> {
@@ -63,7 +64,7 @@ export class ProcessHost implements NodeHost {
     // A server that still writes its first append-only file refuses to end, and forgets that it was told to.
     const insisting = setInterval(() => server.child.kill('SIGTERM'), INSIST_EVERY_MS)
     // When the time is over, it is killed.
-    await withDeadline(server.ended, timeoutMs, `stopping node ${port}`).catch(() => undefined)
+    await withDeadline(server.ended, timeoutMs, sandboxMessages.stoppingNode(port)).catch(() => undefined)
     clearInterval(insisting)
     if (this.#processes.has(port)) await this.kill(port)
   }
@@ -73,7 +74,7 @@ export class ProcessHost implements NodeHost {
     if (server === undefined) return
     server.isEnding = true
     server.child.kill('SIGKILL')
-    await withDeadline(server.ended, STOP_TIMEOUT_MS, `killing node ${port}`)
+    await withDeadline(server.ended, STOP_TIMEOUT_MS, sandboxMessages.killingNode(port))
   }
 
   async pause(port: number): Promise<void> {
@@ -92,12 +93,8 @@ export class ProcessHost implements NodeHost {
 
   #signal(port: number, signal: NodeJS.Signals): void {
     const server = this.#processes.get(port)
-    if (server === undefined) throw new SandboxRefusal('UNSUPPORTED', `node ${port} is not running`)
-    if (!signalled(server.child, signal))
-      throw new SandboxRefusal(
-        'UNSUPPORTED',
-        'this system cannot pause a process; a sandbox of embedded nodes can be paused',
-      )
+    if (server === undefined) throw new SandboxRefusal('UNSUPPORTED', sandboxMessages.nodeNotRunning(port))
+    if (!signalled(server.child, signal)) throw new SandboxRefusal('UNSUPPORTED', sandboxMessages.cannotPause)
   }
 
   #spawn(spec: NodeSpec): ServerProcess {
@@ -147,10 +144,10 @@ function signalled(child: ChildProcess, signal: NodeJS.Signals): boolean {
 }
 
 function endOf(code: number | null, signal: string | null, output: string): Parameters<NodeEndListener>[1] {
-  if (code === 0) return { status: 'stopped', reason: 'it was told to shut down' }
+  if (code === 0) return { status: 'stopped', reason: sandboxMessages.toldToShutDown }
   const [lastLine = ''] = asciiTrim(output).split('\n').slice(-1)
-  const how = signal === null ? `ended with code ${code}` : `was ended by ${signal}`
-  return { status: 'crashed', reason: `its process ${how}${lastLine === '' ? '' : `; it last said: ${lastLine}`}` }
+  const how = signal === null ? sandboxMessages.endedWithCode(String(code)) : sandboxMessages.endedBySignal(signal)
+  return { status: 'crashed', reason: sandboxMessages.processEnded(how, lastLine) }
 }
 
 /** True once something listens at the node's address; false if the process ends first or nothing listens in time. */

@@ -4,6 +4,7 @@ import { systemRandom } from '../../engine/ports/system-random.ts'
 import type { StandingFaults } from '../faults/fault-data.ts'
 import { hiddenHostOf } from '../faults/hidden-address.ts'
 import { Relay } from '../faults/relay.ts'
+import { sandboxMessages } from '../messages.ts'
 import { BUS_PORT_OFFSET, isFree } from '../ports.ts'
 import { SandboxRefusal } from '../refusal.ts'
 import type { NodeEndListener, NodeHost, NodeSpec } from './node-host.ts'
@@ -27,13 +28,9 @@ export class RelayedHost implements NodeHost {
 
   async start(spec: NodeSpec): Promise<void> {
     const host = hiddenHostOf(spec.port)
-    if (!(await isFree(host, 0)))
-      throw new SandboxRefusal(
-        'UNSUPPORTED',
-        'a relay needs loopback addresses besides 127.0.0.1, and this system has none; the links of built-in nodes can be cut without one',
-      )
+    if (!(await isFree(host, 0))) throw new SandboxRefusal('UNSUPPORTED', sandboxMessages.noLoopbackForRelay)
     await this.#processes.start({ ...spec, host, argv: [...spec.argv, ...hiding(spec, host)] })
-    if (this.#isClosed) throw new SandboxRefusal('CANCELLED', 'the sandbox is stopping')
+    if (this.#isClosed) throw new SandboxRefusal('CANCELLED', sandboxMessages.notRunning('stopping'))
     const relay = new Relay(spec.port, this.#network)
     this.#relays.set(spec.port, relay)
     try {
@@ -41,10 +38,7 @@ export class RelayedHost implements NodeHost {
     } catch (failure) {
       // It has its data by now, and a kill might lose some.
       await this.stop(spec.port)
-      throw new SandboxRefusal(
-        'PORT_IN_USE',
-        `port ${spec.port} or its bus port is in use: ${(failure as Error).message}`,
-      )
+      throw new SandboxRefusal('PORT_IN_USE', sandboxMessages.portOrBusPortInUse(spec.port, (failure as Error).message))
     }
   }
 

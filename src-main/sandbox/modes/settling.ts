@@ -1,7 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
+import type { Message } from '../../shared/message.ts'
 import { connectTo } from '../connect.ts'
+import { sandboxMessages } from '../messages.ts'
 import { SandboxRefusal } from '../refusal.ts'
 import type { NodeIdentity, NodePlace, ReadyOptions } from './mode.ts'
 
@@ -14,7 +16,7 @@ const REPLY_TIMEOUT_MS = 20_000
 export interface Look {
   readonly identities: readonly NodeIdentity[]
   /** What keeps the nodes from being ready; undefined when nothing does. */
-  readonly doubt: string | undefined
+  readonly doubt: Message | undefined
   /** How many nodes have no doubt of their own. */
   readonly sureNodes: number
   /** Nodes load or copy data. That may take long, and the time limit starts when they are done. */
@@ -34,7 +36,7 @@ export async function untilSettled(
   try {
     const intervalMs = pollIntervalMs(places.length)
     for (let deadline = Date.now() + options.timeoutMs; ; await sleep(intervalMs)) {
-      if (options.signal.aborted) throw new SandboxRefusal('CANCELLED', 'stopped while starting')
+      if (options.signal.aborted) throw new SandboxRefusal('CANCELLED', sandboxMessages.stoppedWhileStarting)
       // A sentinel that gives a server another role cuts all its connections.
       connections = await Promise.all(
         connections.map((connection, index) => (connection.isOpen ? connection : connect(places[index]!))),
@@ -45,7 +47,7 @@ export async function untilSettled(
       if (isWorking) deadline = Date.now() + options.timeoutMs
       if (Date.now() <= deadline) continue
       if (options.mayStayInDoubt === true) return [...identities]
-      throw new SandboxRefusal('TIMEOUT', `the nodes did not agree within ${options.timeoutMs} ms: ${doubt}`)
+      throw new SandboxRefusal('TIMEOUT', sandboxMessages.noAgreement(options.timeoutMs, doubt))
     }
   } finally {
     for (const connection of connections) connection.close()
@@ -54,7 +56,7 @@ export async function untilSettled(
 
 function cutOff(failure: unknown): Look {
   if (failure instanceof ConnectFailure && failure.reason === 'lost')
-    return { identities: [], doubt: failure.message, sureNodes: 0 }
+    return { identities: [], doubt: failure.text, sureNodes: 0 }
   throw failure
 }
 

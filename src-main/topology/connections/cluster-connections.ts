@@ -6,6 +6,7 @@ import { ConnectFailure, failureOfDoubt, unlessLost } from '../../client/connect
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { type ConnectionState, NodePool } from '../../client/node-pool.ts'
 import type { OpenTarget } from '../../client/target.ts'
+import type { Message } from '../../shared/message.ts'
 import type { SentinelGroup } from '../sentinel/sentinel-data.ts'
 import type { Topology, TopologyNode } from '../topology.ts'
 import type { TopologyWatch } from '../topology-watch.ts'
@@ -89,19 +90,19 @@ export class ClusterConnections {
   }
 
   /** Why the server that holds these keys must not be used, if it may be an unrelated one. */
-  get doubt(): string | undefined {
+  get doubt(): Message | undefined {
     const [primary] = this.primaries
     const doubt = this.topology.nodes.find(({ nodeId }) => nodeId === primary?.nodeId)?.doubt
-    return doubt && failureOfDoubt(doubt, primary!).message
+    return doubt && failureOfDoubt(doubt, primary!).text
   }
 
   /** Why a pinned copy no longer leads to its data. */
-  get breach(): string | undefined {
+  get breach(): Message | undefined {
     return this.#identity?.breach
   }
 
   /** Lets a server without cluster mode say who it is now, not only with the first command. @returns `breach` */
-  async identify(): Promise<string | undefined> {
+  async identify(): Promise<Message | undefined> {
     const [primary] = this.primaries
     if (this.topology.kind !== 'cluster' && primary !== undefined) await unlessLost(this.sharedTo(primary))
     return this.breach

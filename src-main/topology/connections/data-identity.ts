@@ -7,6 +7,8 @@ import { parseClusterNodes } from '../../client/replies/nodes.ts'
 import { parseInfoFields } from '../../client/replies/info.ts'
 import { ConnectFailure, unlessLost } from '../../client/connect-failure.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
+import type { Message } from '../../shared/message.ts'
+import { topologyMessages } from '../messages.ts'
 import { historyIdsIn, replicationFactsIn } from '../replication/replication-info.ts'
 import { SINGLE_ENDPOINT_FIELD } from '../replication/server-report.ts'
 import { isSameCluster, membershipOf, membershipOfLines } from '../same-cluster.ts'
@@ -48,7 +50,7 @@ export class DataIdentity {
   #holder: Server | undefined
   /** The last snapshot that was of this data set. */
   #picture: Topology
-  #breach: string | undefined
+  #breach: Message | undefined
 
   constructor(sources: IdentitySources, home: NodeAddress | undefined, historyIds: readonly string[]) {
     this.#sources = sources
@@ -58,7 +60,7 @@ export class DataIdentity {
   }
 
   /** Why the work must not go on. */
-  get breach(): string | undefined {
+  get breach(): Message | undefined {
     this.#follow()
     return this.#breach
   }
@@ -82,7 +84,8 @@ export class DataIdentity {
         throw error
       })
     }
-    if (this.#breach !== undefined) throw new ConnectFailure('refused', connection.address, 'it may hold other data')
+    if (this.#breach !== undefined)
+      throw new ConnectFailure('refused', connection.address, topologyMessages.mayHoldOtherData)
     return connection
   }
 
@@ -94,7 +97,7 @@ export class DataIdentity {
         ? now.kind === 'cluster' && isSameCluster(this.#picture, membershipOf(now))
         : now.kind !== 'cluster'
     if (isSame) this.#picture = now
-    else this.#breach = `${now.viewOf} does not belong to the cluster that the job was confirmed for.`
+    else this.#breach = topologyMessages.otherCluster(now.viewOf)
   }
 
   async #proveNode(connection: NodeConnection): Promise<void> {
@@ -105,13 +108,14 @@ export class DataIdentity {
     }
     const lines = parseClusterNodes(textOf(await askClusterNodes((args) => connection.send(args), address), address))
     if (!isSameCluster(this.topology, membershipOfLines(lines)))
-      this.#breach ??= `${formatAddress(address)} does not belong to the cluster that the job was confirmed for.`
+      this.#breach ??= topologyMessages.otherCluster(formatAddress(address))
   }
 
   async #proveServer(connection: NodeConnection): Promise<void> {
     const server = await serverAt(connection)
     const doubt = await this.#doubtAbout(server)
-    if (doubt !== undefined) return void (this.#breach ??= `${formatAddress(connection.address)} ${doubt}.`)
+    if (doubt !== undefined)
+      return void (this.#breach ??= topologyMessages.breach(formatAddress(connection.address), doubt))
     const isNew = server.runId !== undefined && !this.#runIds.has(server.runId)
     // A known server that has become a replica may copy anybody.
     if (isNew || !server.isReplica) for (const id of server.historyIds) this.#historyIds.add(id)
@@ -125,9 +129,8 @@ export class DataIdentity {
     historyIds,
     isReplica,
     isSingleEndpoint,
-  }: Server): Promise<string | undefined> {
-    if (isSingleEndpoint)
-      return 'is the single endpoint of a proxy, through which a job can’t check each node. Connect to the cluster itself'
+  }: Server): Promise<Message | undefined> {
+    if (isSingleEndpoint) return topologyMessages.proxyEndpoint
     const holder = this.#holder
     if (holder === undefined && this.#home !== undefined && sameAddress(address, this.#home)) return undefined
     if (runId === undefined || (holder !== undefined && holder.runId === undefined)) {
@@ -136,18 +139,15 @@ export class DataIdentity {
         holder !== undefined &&
         sameAddress(address, holder.connection.address) &&
         (await unlessLost(holder.connection.send(['PING']))) !== undefined
-      return isStillThere
-        ? undefined
-        : 'was connected anew, and without INFO it can’t be checked whether it holds the data that the job was confirmed for'
+      return isStillThere ? undefined : topologyMessages.reconnectedUnchecked
     }
     if (this.#runIds.has(runId)) return undefined
     const former = await this.#formerPrimary()
-    if (!historyIds.some((id) => this.#historyIds.has(id)))
-      return 'is not the server that the job was confirmed for, or it has restarted'
-    if (isReplica) throw new ConnectFailure('lost', address, 'it is not the primary yet')
+    if (!historyIds.some((id) => this.#historyIds.has(id))) return topologyMessages.otherServer
+    if (isReplica) throw new ConnectFailure('lost', address, topologyMessages.notPrimaryYet)
     return this.#sources.isNamedBySentinels(address) || former?.isReplica === true
       ? undefined
-      : 'has a copy of the data that the job was confirmed for, but neither a sentinel nor the old primary says that it has taken over'
+      : topologyMessages.unconfirmedSuccessor
   }
 
   /** Asks the server that held the data until now, unless sentinels know better. One that is down says nothing. */

@@ -1,10 +1,11 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
-import { bytesFromText } from '../../shared/text.ts'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import { failureOfError } from '../../client/connect-failure.ts'
+import { localError } from '../../client/local-error.ts'
 import { MAX_REDIRECTS, nextHop } from '../../client/next-hop.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
+import { topologyMessages } from '../messages.ts'
 import type { ClusterConnections } from './cluster-connections.ts'
 import type { ScanSpeed } from './connections-data.ts'
 
@@ -40,8 +41,6 @@ interface Leg {
   readonly isAsked: boolean
 }
 
-export const NO_PRIMARY = 'these keys have no primary any more, or their server now copies another one'
-
 /**
  * Sends commands about single keys, one pipeline a node, and follows MOVED and ASK. No command is sent again after it may have run.
  * Never rejects. @returns the outcomes in the order of the commands
@@ -51,9 +50,9 @@ export async function sendRouted(
   commands: readonly KeyCommand[],
   { first, speed }: RouteOptions = {},
 ): Promise<Routed[]> {
-  const message = cluster.topology.kind === 'cluster' ? 'CLUSTERDOWN Hash slot not served' : NO_PRIMARY
+  const message = cluster.topology.kind === 'cluster' ? 'CLUSTERDOWN Hash slot not served' : topologyMessages.noPrimary
   const outcomes: Routed[] = commands.map(() => ({
-    reply: { type: 'error', message },
+    reply: localError(message),
     fate: 'unsent',
     at: undefined,
     isAsked: false,
@@ -114,7 +113,7 @@ async function sendTogether(
     }))
   } catch (error) {
     cluster.markStale()
-    const reply: RespValue = { type: 'error', message: bytesFromText(failureOfError(error, at).message) }
+    const reply = localError(failureOfError(error, at).text)
     return legs.map(({ isAsked }) => ({ reply, fate: isSent ? 'lost' : 'unsent', at, isAsked }))
   }
 }

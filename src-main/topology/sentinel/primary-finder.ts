@@ -6,11 +6,13 @@ import { ConnectFailure, failureOfReply } from '../../client/connect-failure.ts'
 import { firstToAnswer } from '../../client/transport/seeds.ts'
 import type { NetworkPath } from '../../client/transport/network-path.ts'
 import type { Credentials } from '../../client/credentials.ts'
+import { clientMessages } from '../../client/messages.ts'
 import { NodeConnection } from '../../client/node-connection.ts'
 import type { ServerDoubt } from '../../client/node-trouble.ts'
 import { runIdEvidence } from '../replication/server-proofs.ts'
 import { addressOf } from '../replication/server-report.ts'
 import { fieldsOf } from '../ask.ts'
+import { topologyMessages } from '../messages.ts'
 
 export interface PrimaryFinderOptions {
   /** The name under which the sentinels watch the primary. */
@@ -69,8 +71,7 @@ export class PrimaryFinder {
         connection.close()
       }
     })
-    if (path.isForeign(primary))
-      throw new ConnectFailure('foreign', primary, 'not asked, as it is another machine than the one you connected to')
+    if (path.isForeign(primary)) throw new ConnectFailure('foreign', primary, clientMessages.notAsked)
     return primary
   }
 
@@ -172,11 +173,14 @@ function addressIn(reply: RespValue): NodeAddress | undefined {
 }
 
 function fail(sentinel: NodeAddress, reply: RespValue, name: string): never {
-  if (reply.type !== 'error')
-    throw new ConnectFailure('refused', sentinel, `this sentinel watches no primary named ${name}`)
+  if (reply.type !== 'error') throw new ConnectFailure('refused', sentinel, topologyMessages.groupNotWatched(name))
   const message = textFromBytes(reply.message)
   throw (
     failureOfReply(message, sentinel) ??
-    new ConnectFailure('refused', sentinel, message.startsWith('ERR unknown command') ? 'it is no sentinel' : message)
+    new ConnectFailure(
+      'refused',
+      sentinel,
+      message.startsWith('ERR unknown command') ? topologyMessages.noSentinel : message,
+    )
   )
 }

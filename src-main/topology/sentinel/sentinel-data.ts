@@ -1,4 +1,5 @@
 import type { NodeTrouble } from '../../client/node-trouble.ts'
+import type { Message } from '../../shared/message.ts'
 
 /* Sentinels and what they say. Plain data: it goes to the renderer as it is. */
 
@@ -28,7 +29,7 @@ export interface Sentinel {
   /** Undefined if it does not answer. */
   readonly opinion: SentinelOpinion | undefined
   /** Why it does not answer. */
-  readonly reason: string | undefined
+  readonly reason: Message | undefined
   readonly trouble: NodeTrouble | undefined
 }
 

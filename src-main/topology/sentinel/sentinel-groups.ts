@@ -1,5 +1,6 @@
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import type { ConnectFailure } from '../../client/connect-failure.ts'
+import { mapMessage } from '../../shared/message.ts'
 import { visibleText } from '../../shared/quoting/display-text.ts'
 import { idOfAddress } from '../replication/plain-line.ts'
 import type { Sentinel, SentinelGroup } from './sentinel-data.ts'
@@ -98,11 +99,11 @@ function troubleAt(address: NodeAddress, visits: readonly SentinelVisit[]): Pick
   const failure = visits.find((visit) => isSame(visit.address, address))?.failure
   if (failure === undefined) return { reason: undefined, trouble: undefined }
   return {
-    reason: visibleText(failure.message),
+    reason: mapMessage(failure.text, visibleText),
     trouble: {
       kind: failure.reason,
       at: visibleText(formatAddress(failure.address)),
-      detail: visibleText(failure.detail),
+      detail: mapMessage(failure.detail, visibleText),
     },
   }
 }

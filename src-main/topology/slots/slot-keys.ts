@@ -62,7 +62,7 @@ async function keysAt(
     const keys = await Promise.all(names.map((name) => factsOf(asker, node, name, why)))
     return { ...at, count: counted.type === 'integer' ? Number(counted.value) : keys.length, keys, failure: undefined }
   } catch (error) {
-    return { ...at, count: 0, keys: [], failure: failureOfError(error, node).message }
+    return { ...at, count: 0, keys: [], failure: failureOfError(error, node).text }
   }
 }
 

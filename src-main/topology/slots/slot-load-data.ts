@@ -1,3 +1,5 @@
+import type { Message } from '../../shared/message.ts'
+
 /* The load of slots, and their keys. Plain data: it goes to the renderer as it is. */
 
 /** `cpu` is in µs per second, `traffic` in bytes per second, in and out together. */
@@ -44,7 +46,7 @@ export interface SlotKeysAt {
   /** At most as many as asked for. */
   readonly keys: readonly SlotKey[]
   /** Why the node could not list them; undefined if it did. */
-  readonly failure: string | undefined
+  readonly failure: Message | undefined
 }
 
 export interface SlotKeys {

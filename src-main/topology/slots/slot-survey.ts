@@ -7,6 +7,8 @@ import { mapConcurrently } from '../../shared/concurrency.ts'
 import type { SlotLoads, SlotMetric } from './slot-load-data.ts'
 import { SlotMeter, UNKNOWN } from './slot-meter.ts'
 import { readSlotStats } from '../../client/replies/slot-stats.ts'
+import { AppError } from '../../shared/error.ts'
+import { topologyMessages } from '../messages.ts'
 import type { Shard, Topology, TopologyNode } from '../topology.ts'
 
 /** The survey pauses when nobody has asked for this long. */
@@ -95,7 +97,7 @@ export class SlotSurvey {
     const slots = slotsOf(shard)
     if (slots.length === 0) return
     try {
-      if (primary === undefined) throw new Error('its primary is not known')
+      if (primary === undefined) throw new AppError(topologyMessages.primaryUnknown)
       if (!(await this.#readStats(primary))) await this.#countKeys(primary, slots)
     } catch {
       // The topology already shows an unreachable primary with its reason. Here its slots just become unknown.

@@ -3,6 +3,7 @@ import { homedir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { asciiTrim } from '../../shared/ascii.ts'
 import type { KnownBackup } from '../change/change-data.ts'
+import { backupMessages } from '../messages/backup.ts'
 import type { JournalPlace } from '../operation/data-folder.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyFilesIn, LAYOUT_FILE } from './backup-folder.ts'
@@ -57,10 +58,9 @@ function backupsIn(parent: string, isAside: boolean): KnownBackup[] {
 export function refuseUnfitFolder(folder: string): void {
   let nearest = folder
   while (!existsSync(nearest) && nearest !== dirname(nearest)) nearest = dirname(nearest)
-  if (!isWritableFolder(nearest))
-    throw new TribRefusal('BAD_ARGUMENT', [`[ERR] ${nearest} is not a folder that you may write to.`])
+  if (!isWritableFolder(nearest)) throw new TribRefusal('BAD_ARGUMENT', [backupMessages.notWritable(nearest)])
   if (nearest === folder && (keyFilesIn(folder).length > 0 || existsSync(join(folder, LAYOUT_FILE))))
-    throw new TribRefusal('BAD_ARGUMENT', [`[ERR] There is a backup in ${folder} already. Choose another folder.`])
+    throw new TribRefusal('BAD_ARGUMENT', [backupMessages.folderTaken(folder)])
 }
 
 function isWritableFolder(path: string): boolean {

@@ -1,8 +1,10 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
+import type { Message } from '../../shared/message.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { LoadedNode } from '../cluster-view.ts'
 import { scanKeys } from '../key-scan.ts'
+import { backupMessages } from '../messages/backup.ts'
 import { countSelected, keysInSlots } from '../mover/slot-commands.ts'
 import type { TribNode } from '../trib-node.ts'
 import { readKeys } from './key-reader.ts'
@@ -59,14 +61,14 @@ export class ClusterKeys {
    * Those keys, from wherever they are now. The value at the slot's owner counts, as it does for clients.
    * @param lost is called with the name and node of each key that no client can reach
    */
-  async *readElsewhere(lost: (sentence: string) => void): AsyncGenerator<readonly StoredKey[]> {
+  async *readElsewhere(lost: (sentence: Message) => void): AsyncGenerator<readonly StoredKey[]> {
     for (const isAsking of [false, true])
       for (const { node } of this.primaries) yield* this.readAt(await node.inDatabase(this.database), isAsking)
     // A key that was deleted or has expired is not lost. A key that its holder still has, but that no node serves, is.
     for (const [holder, own] of Map.groupBy(this.elsewhere.keys(), (key) => this.elsewhere.get(key)!)) {
       for (const [slot, keys] of Map.groupBy(own, keySlot)) {
         const there = new Set(await this.keysAt(holder, slot))
-        for (const key of keys) if (there.has(key)) lost(`${keyText(key)} at ${holder.node.name}`)
+        for (const key of keys) if (there.has(key)) lost(backupMessages.unreachableKey(keyText(key), holder.node.name))
       }
     }
   }

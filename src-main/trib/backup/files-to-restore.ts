@@ -1,10 +1,12 @@
 import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { errorText } from '../../shared/error.ts'
 import { greatest } from '../../shared/extremes.ts'
 import type { TribListener } from '../event.ts'
+import { backupMessages } from '../messages/backup.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyFilesIn, UNFINISHED, type KeyFile } from './backup-folder.ts'
-import { leftOutWords, notWhole, readKeyCounts } from './key-counts.ts'
+import { notWhole, readKeyCounts } from './key-counts.ts'
 import { refuseNewerFiles } from './other-files.ts'
 import { primaryIdsIn, refuseMissingPrimaries, snapshotsIn } from './snapshot-backup.ts'
 
@@ -52,14 +54,12 @@ export function filesToRestore(
     return replace === true ? [...current, ...unfinished] : [...unfinished, ...current]
   }
   if (finished.length === 0 && unfinished.length > 0)
-    throw new TribRefusal('BAD_ARGUMENT', [
-      `[ERR] The backup in ${folder} was not finished: keys are missing. --partial restores those it holds.`,
-    ])
-  if (finished.length === 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] There is no backup in ${folder}`])
+    throw new TribRefusal('BAD_ARGUMENT', [backupMessages.unfinished(folder)])
+  if (finished.length === 0) throw new TribRefusal('BAD_ARGUMENT', [backupMessages.noBackup(folder)])
   if (unfinished.length > 0)
     onEvent({
       kind: 'warning',
-      text: `A backup into ${folder} was not finished: what it holds in ${unfinished.length} file(s) named *${UNFINISHED} is left out. --partial restores it, too.`,
+      text: backupMessages.unfinishedLeftOut(folder, unfinished.length, UNFINISHED),
     })
   return own.length > 0 ? wholeBackup(folder, finished, onEvent) : finished
 }
@@ -79,7 +79,7 @@ function wholeBackup(folder: string, files: readonly KeyFile[], onEvent: TribLis
   if (presentIds.size > 0) refuseMissingPrimaries(folder, ids.length, ids.filter((id) => presentIds.has(id)).length)
   const keyCounts = readKeyCounts(folder)
   for (const [name, keyCount] of keyCounts)
-    if (keyCount > 0 && !existsSync(join(folder, name))) throw notWhole(folder, `${name} is missing`)
+    if (keyCount > 0 && !existsSync(join(folder, name))) throw notWhole(folder, backupMessages.fileMissing(name))
   return withoutEarlierFiles(folder, files, keyCounts, onEvent).map((file) => ({
     ...file,
     keyCount: keyCounts.get(file.name),
@@ -98,7 +98,7 @@ function withoutEarlierFiles(
     const nodeId = OF_A_NODE_IN_ANY_DATABASE.exec(name)?.[1]
     const isCurrent =
       nodeId === undefined || (keyCounts.size > 0 ? keyCounts.has(name) : ids.length === 0 || ids.includes(nodeId))
-    if (!isCurrent) onEvent({ kind: 'warning', text: leftOutWords(name) })
+    if (!isCurrent) onEvent({ kind: 'warning', text: backupMessages.foreignFile(name) })
     return isCurrent
   })
 }
@@ -107,9 +107,6 @@ function readFolder(folder: string): readonly KeyFile[] {
   try {
     return keyFilesIn(folder)
   } catch (error) {
-    throw new TribRefusal('BAD_ARGUMENT', [
-      `[ERR] There is no backup in ${folder}`,
-      `      ${error instanceof Error ? error.message : String(error)}`,
-    ])
+    throw new TribRefusal('BAD_ARGUMENT', [backupMessages.noBackupWithHint(folder, errorText(error))])
   }
 }

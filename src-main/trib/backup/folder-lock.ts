@@ -2,6 +2,7 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { ownMark } from '../../shared/system/living-process.ts'
 import { takeLockFile } from '../../shared/system/lock-file.ts'
+import { backupMessages } from '../messages/backup.ts'
 import { TribRefusal } from '../refusal.ts'
 
 /**
@@ -12,9 +13,6 @@ import { TribRefusal } from '../refusal.ts'
 export function lockBackupFolder(folder: string): () => void {
   const path = join(folder, '.lock')
   const holder = takeLockFile(path, ownMark())
-  if (holder !== undefined)
-    throw new TribRefusal('LOCKED', [
-      `[ERR] Process ${holder.pid} is writing a backup into ${folder}. Wait for it to end, or choose another folder.`,
-    ])
+  if (holder !== undefined) throw new TribRefusal('LOCKED', [backupMessages.locked(holder.pid, folder)])
   return () => rmSync(path, { force: true })
 }

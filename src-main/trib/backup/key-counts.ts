@@ -1,6 +1,9 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { errorText } from '../../shared/error.ts'
+import type { Message } from '../../shared/message.ts'
 import { textOfFile } from '../../shared/user-text.ts'
+import { backupMessages } from '../messages/backup.ts'
 import { TribRefusal } from '../refusal.ts'
 
 /** Says how many keys or libraries each file of a backup has. Older backups lack it. */
@@ -21,16 +24,10 @@ export function readKeyCounts(folder: string): ReadonlyMap<string, number> {
       existsSync(path) ? Object.entries(JSON.parse(textOfFile(readFileSync(path))) as Record<string, number>) : [],
     )
   } catch (error) {
-    throw notWhole(folder, `${KEY_COUNTS} cannot be read (${error instanceof Error ? error.message : String(error)})`)
+    throw notWhole(folder, backupMessages.countsUnreadable(KEY_COUNTS, errorText(error)))
   }
 }
 
-export function notWhole(folder: string, lack: string): TribRefusal {
-  return new TribRefusal('BAD_ARGUMENT', [
-    `[ERR] The backup in ${folder} is not whole: ${lack}. --partial restores what it holds.`,
-  ])
-}
-
-export function leftOutWords(fileName: string): string {
-  return `${fileName} is no part of the last backup in this folder, and is left out.`
+export function notWhole(folder: string, lack: Message): TribRefusal {
+  return new TribRefusal('BAD_ARGUMENT', [backupMessages.notWhole(folder, lack)])
 }

@@ -2,8 +2,9 @@ import { createReadStream } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { hasOnlyExpiredFields } from '../../engine/replication/rdb/payload-facts.ts'
+import type { Message } from '../../shared/message.ts'
 import { TribRefusal } from '../refusal.ts'
-import { plural } from '../../shared/plural.ts'
+import { backupMessages } from '../messages/backup.ts'
 import { UNFINISHED, type KeyFile } from './backup-folder.ts'
 import { readSnapshot } from './snapshot-backup.ts'
 import { type KeyBatch, readStoredLine, type StoredKey } from './stored-key.ts'
@@ -30,7 +31,7 @@ export async function* readKeyFile(folder: string, name: string): AsyncGenerator
     batch = []
   }
   if (badLineNumber !== undefined && (badLineNumber !== lineNumber || !name.endsWith(UNFINISHED)))
-    throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Line ${badLineNumber} of ${name} is not a key of a backup.`])
+    throw new TribRefusal('BAD_ARGUMENT', [backupMessages.badKeyLine(badLineNumber, name)])
   yield batch
 }
 
@@ -52,8 +53,7 @@ export function livingKeys(
 }
 
 /** The warning for the others. */
-export function expiredWords(keyCount: number, renewsTtl = false): string {
-  if (renewsTtl)
-    return `Left out: ${plural(keyCount, 'key')} whose fields have all expired since the backup. --renew-ttl does not renew the fields of a hash.`
-  return `Left out: ${plural(keyCount, 'key')} that expired since the backup. --renew-ttl restores such keys, too.`
+export function expiredWords(keyCount: number, renewsTtl = false): Message {
+  if (renewsTtl) return backupMessages.expiredFields(keyCount)
+  return backupMessages.expiredKeys(keyCount)
 }

@@ -4,6 +4,7 @@ import { replicasOf, type LoadedNode } from '../cluster-view.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { slotsOf } from '../../shared/slots.ts'
+import { backupMessages } from '../messages/backup.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 
@@ -34,8 +35,7 @@ export class KeyOwners {
   group<Keyed extends { readonly key: Bytes }>(keys: readonly Keyed[]): ReadonlyMap<TribNode, readonly Keyed[]> {
     return Map.groupBy(keys, ({ key }) => {
       const owner = this.bySlot.get(keySlot(key))
-      if (owner === undefined)
-        throw new TribRefusal('NEEDS_FIX', [`[ERR] Slot ${keySlot(key)} is not served by any node.`])
+      if (owner === undefined) throw new TribRefusal('NEEDS_FIX', [backupMessages.slotNotServed(keySlot(key))])
       return owner
     })
   }

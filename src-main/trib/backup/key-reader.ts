@@ -2,6 +2,7 @@ import { isRedirect } from '../../client/classify-error.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
+import { backupMessages } from '../messages/backup.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import { readPortions } from '../read-portions.ts'
@@ -38,9 +39,7 @@ export async function readKeys(
   let left = keys
   for (let round = 0; left.length > 0; round++) {
     if (round === ROUNDS)
-      throw new TribRefusal('COMMAND_FAILED', [
-        `[ERR] Clients of node ${node.name} keep changing the expiry of ${keyText(left[0]!)}, so it cannot be read.`,
-      ])
+      throw new TribRefusal('COMMAND_FAILED', [backupMessages.expiryKeepsChanging(node.name, keyText(left[0]!))])
     const answers: Answers[] = []
     for (const some of await readPortions(node, left))
       for (const answer of await askAll(node, some, importedSlots)) answers.push(answer)
@@ -50,7 +49,7 @@ export async function readKeys(
       if (refusal?.type === 'error') {
         if (!isRedirect(refusal.message))
           throw new TribRefusal('COMMAND_FAILED', [
-            `[ERR] Node ${node.name} did not return key ${keyText(key)}: ${refusal.message}`,
+            backupMessages.keyNotReturned(node.name, keyText(key), refusal.message),
           ])
         elsewhere.push(key)
         return false

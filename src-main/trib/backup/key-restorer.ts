@@ -1,5 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { usualMemoryBytes } from '../../engine/replication/rdb/payload-facts.ts'
+import type { Message } from '../../shared/message.ts'
 import type { TribListener } from '../event.ts'
 import { LATEST_END_MS } from '../mover/far-expiries.ts'
 import type { MoveMeter } from '../mover/move-meter.ts'
@@ -11,7 +12,7 @@ import { batchesOf, expiredWords, livingKeys } from './key-files.ts'
 import type { KeyOwners } from './key-owners.ts'
 import type { OverwrittenValues } from './overwritten-values.ts'
 import type { StoredKey } from './stored-key.ts'
-import { plural } from '../../shared/plural.ts'
+import { backupMessages } from '../messages/backup.ts'
 
 export interface RestoreChoices {
   readonly replace?: boolean | undefined
@@ -56,8 +57,8 @@ export class KeyRestorer {
     this.tellOthers()
   }
 
-  get summary(): string {
-    return `${plural(this.keyCount, 'key')} restored, ${this.keptCount} already there and left alone.`
+  get summary(): Message {
+    return backupMessages.restored(this.keyCount, this.keptCount)
   }
 
   private tellOthers(): void {
@@ -92,12 +93,9 @@ export class KeyRestorer {
     this.keptCount += busyCount
     this.keyCount += replies.filter(({ type }) => type !== 'error').length
     if (refused?.type !== 'error') return
-    const advice = refused.message.startsWith('ASK ')
-      ? 'The slot is open: resume its move or run fix, and then restore again.'
-      : 'Remove the cause first.'
+    const advice = refused.message.startsWith('ASK ') ? backupMessages.closeSlotFirst : backupMessages.removeCauseFirst
     throw new TribRefusal('COMMAND_FAILED', [
-      `[ERR] Node ${node.name} replied to RESTORE: ${refused.message}`,
-      `      ${plural(this.keyCount, 'key')} had been restored by then. ${advice}`,
+      backupMessages.restoreRefused(node.name, refused.message, this.keyCount, advice),
     ])
   }
 }

@@ -3,9 +3,10 @@ import { join } from 'node:path'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { TribListener } from '../event.ts'
 import type { Libraries } from '../function-libraries.ts'
+import { backupMessages } from '../messages/backup.ts'
 import { TribRefusal } from '../refusal.ts'
 import { LIBRARY_FILE, UNFINISHED, type KeyFile } from './backup-folder.ts'
-import { leftOutWords, readKeyCounts } from './key-counts.ts'
+import { readKeyCounts } from './key-counts.ts'
 import { librariesInSnapshot } from './snapshot-backup.ts'
 
 export type NamedCode = readonly [name: Bytes, code: Bytes]
@@ -31,9 +32,7 @@ export function readLibraryFile(folder: string, fileName: string): NamedCode[] {
       if (line === '') return []
       const [, name, code] = LINE.exec(line) ?? []
       if (name === undefined || code === undefined)
-        throw new TribRefusal('BAD_ARGUMENT', [
-          `[ERR] Line ${i + 1} of ${fileName} is not a function library of a backup.`,
-        ])
+        throw new TribRefusal('BAD_ARGUMENT', [backupMessages.badLibraryLine(i + 1, fileName)])
       return [[name, Buffer.from(code, 'base64').toString('latin1')]]
     })
 }
@@ -61,7 +60,7 @@ function isLeftOver(folder: string, files: readonly KeyFile[], onEvent: TribList
     !existsSync(join(folder, LIBRARY_FILE))
   )
     return false
-  onEvent({ kind: 'warning', text: leftOutWords(LIBRARY_FILE) })
+  onEvent({ kind: 'warning', text: backupMessages.foreignFile(LIBRARY_FILE) })
   return true
 }
 
@@ -72,7 +71,7 @@ export function firstOfEach(found: readonly NamedCode[], onEvent: TribListener):
   for (const name of disputed)
     onEvent({
       kind: 'warning',
-      text: `The backup has different code for function library ${name}, from different primaries. The first is restored.`,
+      text: backupMessages.libraryDiffers(name),
     })
   return new Map([...libraries].sort(([a], [b]) => (a < b ? -1 : 1)))
 }

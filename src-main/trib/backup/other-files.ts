@@ -2,6 +2,7 @@ import { readdirSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { greatest } from '../../shared/extremes.ts'
 import type { TribListener } from '../event.ts'
+import { backupMessages } from '../messages/backup.ts'
 import { TribRefusal } from '../refusal.ts'
 import { isSnapshot } from './snapshot-backup.ts'
 
@@ -31,17 +32,11 @@ export function refuseNewerFiles(
   const newer = others.find((name) => INCREMENT.test(name) || changedAtMs(name) > chosenAtMs)
   if (newer !== undefined && !isPartial) {
     const advice =
-      isSnapshot(newer) && dirname(newer) === '.'
-        ? 'Put the RDB files and nodes.json into a folder of their own.'
-        : 'Start a server on these files, and use trib import.'
-    throw new TribRefusal('BAD_ARGUMENT', [
-      `[ERR] ${newer} has newer writes than the files beside it, and restore does not read it.`,
-      `      ${advice} --partial restores the older files.`,
-    ])
+      isSnapshot(newer) && dirname(newer) === '.' ? backupMessages.separateSnapshots : backupMessages.importInstead
+    throw new TribRefusal('BAD_ARGUMENT', [backupMessages.newerFile(newer, advice)])
   }
   const unread = [...new Set([...others, ...snapshotsElsewhere(folder)])]
-  if (unread.length > 0)
-    onEvent({ kind: 'warning', text: `These files may have other keys, and are not read: ${unread.join(', ')}` })
+  if (unread.length > 0) onEvent({ kind: 'warning', text: backupMessages.filesNotRead(unread.join(', ')) })
 }
 
 /** Numbered copies, as `dump.rdb.1`, and those in a folder for each node. */
@@ -75,7 +70,7 @@ function namesIn(folder: string, onEvent: TribListener): string[] {
   } catch (error) {
     onEvent({
       kind: 'warning',
-      text: `This folder may have other keys, and cannot be read: ${error instanceof Error ? error.message : folder}`,
+      text: backupMessages.folderUnreadable(error instanceof Error ? error.message : folder),
     })
     return []
   }

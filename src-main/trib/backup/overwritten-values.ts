@@ -4,6 +4,7 @@ import type { TribListener } from '../event.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { shellLine } from '../shell-line.ts'
 import { plural } from '../../shared/plural.ts'
+import { backupMessages } from '../messages/backup.ts'
 import type { TribNode } from '../trib-node.ts'
 import { keepAside, unusedFolder, usedFolders } from './keep-aside.ts'
 
@@ -35,7 +36,7 @@ export class OverwrittenValues {
       this.folder,
     )
     if (this.saved.size === 0 && saved.length > 0)
-      this.onEvent({ kind: 'warning', text: `The values that are overwritten are saved in ${this.folder}` })
+      this.onEvent({ kind: 'warning', text: backupMessages.overwrittenSaved(this.folder) })
     for (const key of saved) this.saved.add(idOf(owner, key))
   }
 
@@ -51,7 +52,7 @@ export class OverwrittenValues {
     if (again.length > 0 && !isKnown)
       this.onEvent({
         kind: 'warning',
-        text: `Clients have written to keys again that are overwritten. These values are saved in ${folder}`,
+        text: backupMessages.rewrittenSaved(folder),
       })
     await this.save(owner, keys)
   }
@@ -71,8 +72,7 @@ export class OverwrittenValues {
 
   /** For a rollback that leaves the new values in place. */
   tellLeft({ nodes, verification }: Pick<OperationContext, 'nodes' | 'verification'>): void {
-    if (this.folders.length > 0)
-      verification?.doubt('This rollback does not bring back the values that --replace has overwritten.')
+    if (this.folders.length > 0) verification?.doubt(backupMessages.overwrittenStay)
     this.tell(nodes.nameOf(nodes.primaryIds[0]!))
   }
 }

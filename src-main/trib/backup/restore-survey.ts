@@ -1,5 +1,6 @@
 import { hasRightChecksum, hasExpiringFields } from '../../engine/replication/rdb/payload-facts.ts'
 import type { TribListener } from '../event.ts'
+import { backupMessages } from '../messages/backup.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import { BigValues } from '../preflight/big-values.ts'
 import { IncomingKeys } from '../preflight/incoming.ts'
@@ -65,7 +66,7 @@ export class RestoreSurvey {
         await Promise.all([...owners.group(living)].map(([owner, own]) => survey.look(owner, database, own)))
       }
       if (readCount < (file.keyCount ?? 0))
-        throw notWhole(choices.folder, `${file.name} has ${readCount} of its ${file.keyCount} keys`)
+        throw notWhole(choices.folder, backupMessages.keysLacking(file.name, readCount, file.keyCount))
     }
     await overlap.refuseDifferences(choices.folder, files)
     return survey
@@ -88,19 +89,13 @@ export class RestoreSurvey {
 function refuseDamaged(keys: readonly StoredKey[], fileName: string): void {
   const damaged = keys.find(({ dump }) => !hasRightChecksum(Buffer.from(dump, 'latin1')))
   if (damaged === undefined) return
-  throw new TribRefusal('BAD_ARGUMENT', [
-    `[ERR] The value of key ${keyText(damaged.key)} in ${fileName} is damaged: its checksum is wrong. Nothing was restored.`,
-    '      To restore the other keys, remove its line from a copy of the backup, and add --partial.',
-  ])
+  throw new TribRefusal('BAD_ARGUMENT', [backupMessages.badChecksum(keyText(damaged.key), fileName)])
 }
 
 /** A key in the wrong database is worse than none. */
 async function refuseMissingDatabase(owners: KeyOwners, database: number): Promise<void> {
   for (const node of owners.nodes.flatMap((owner) => [owner, ...owners.replicasOf(owner)])) {
     if (await node.hasDatabase(database)) continue
-    throw new TribRefusal('BAD_ARGUMENT', [
-      `[ERR] The backup holds keys of database ${database}, which node ${node.name} does not have, or not for this user. Nothing was restored.`,
-      '      Valkey 9 has as many databases in a cluster as cluster-databases says.',
-    ])
+    throw new TribRefusal('BAD_ARGUMENT', [backupMessages.noSuchDatabase(database, node.name)])
   }
 }

@@ -2,12 +2,14 @@ import { createReadStream, existsSync, readdirSync, readFileSync, statSync } fro
 import { join } from 'node:path'
 import type { Bytes } from '../../shared/bytes.ts'
 import { DumpCutter } from '../../engine/replication/rdb/dump-cutter.ts'
+import { errorText } from '../../shared/error.ts'
 import { textOfFile } from '../../shared/user-text.ts'
 import type { TribListener } from '../event.ts'
 import { libraryNameOf } from '../function-libraries.ts'
+import { backupMessages } from '../messages/backup.ts'
 import { TribRefusal } from '../refusal.ts'
 import { LAYOUT_FILE } from './backup-folder.ts'
-import { leftOutWords, notWhole } from './key-counts.ts'
+import { notWhole } from './key-counts.ts'
 import type { KeyBatch } from './stored-key.ts'
 
 /* Backups that consist of RDB files: those of `redis-cli --cluster backup` and of `slotscope cli --rdb`, or files copied from servers. */
@@ -32,15 +34,15 @@ export function snapshotsIn(folder: string, isPartial: boolean, onEvent: TribLis
   const current = ids.flatMap((id) => newestFirst.find((name) => name.endsWith(`-${id}.rdb`)) ?? [])
   if (!isPartial) refuseMissingPrimaries(folder, ids.length, current.length)
   if (ids.length === 0) return names
-  for (const name of names) if (!current.includes(name)) onEvent({ kind: 'warning', text: leftOutWords(name) })
+  for (const name of names)
+    if (!current.includes(name)) onEvent({ kind: 'warning', text: backupMessages.foreignFile(name) })
   return current
 }
 
 /** @throws TribRefusal unless a backup has the files of all primaries of its layout */
 export function refuseMissingPrimaries(folder: string, primaryCount: number, presentCount: number): void {
-  if (primaryCount === 0) throw notWhole(folder, `${LAYOUT_FILE} is missing or damaged`)
-  if (presentCount < primaryCount)
-    throw notWhole(folder, `it has files of ${presentCount} of its ${primaryCount} primaries`)
+  if (primaryCount === 0) throw notWhole(folder, backupMessages.layoutMissing(LAYOUT_FILE))
+  if (presentCount < primaryCount) throw notWhole(folder, backupMessages.primariesLacking(presentCount, primaryCount))
 }
 
 /** Read as text, because redis-cli doesn't always write valid JSON. */
@@ -59,7 +61,7 @@ export async function librariesInSnapshot(folder: string, name: string): Promise
   await batches.return(undefined)
   return cutter.libraries.map((code) => {
     const libraryName = libraryNameOf(code)
-    if (libraryName === undefined) throw unreadable(name, 'it has a function library without a name')
+    if (libraryName === undefined) throw unreadable(name, backupMessages.namelessLibrary)
     return [libraryName, code]
   })
 }
@@ -95,7 +97,5 @@ function readable<T>(name: string, read: () => T): T {
 }
 
 function unreadable(name: string, error: unknown): TribRefusal {
-  return new TribRefusal('BAD_ARGUMENT', [
-    `[ERR] ${name} cannot be read: ${error instanceof Error ? error.message : String(error)}`,
-  ])
+  return new TribRefusal('BAD_ARGUMENT', [backupMessages.fileUnreadable(name, errorText(error))])
 }

@@ -1,5 +1,6 @@
 import { crc32 } from 'node:zlib'
 import { keySlot } from '../../shared/key-slot.ts'
+import { backupMessages } from '../messages/backup.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { KeyFile } from './backup-folder.ts'
@@ -80,7 +81,6 @@ function refuseDifferent(key: StoredKey['key'], one: Found, other: Found): void 
   const hasSameValue = one.checksum === other.checksum
   if (hasSameValue && Math.abs(one.endsAtMs - other.endsAtMs) <= EXPIRY_TOLERANCE_MS) return
   throw new TribRefusal('BAD_ARGUMENT', [
-    `[ERR] ${one.fileName} and ${other.fileName} have different ${hasSameValue ? 'expiries' : 'values'} of ${keyText(key)}. Nothing was restored.`,
-    '      Keep one snapshot of each server in the folder, or restore them from two folders, the newer one first.',
+    backupMessages.snapshotsDiffer(one.fileName, other.fileName, hasSameValue, keyText(key)),
   ])
 }

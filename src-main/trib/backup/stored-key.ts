@@ -1,4 +1,5 @@
 import type { Bytes } from '../../shared/bytes.ts'
+import { backupMessages } from '../messages/backup.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 
@@ -29,8 +30,7 @@ export interface KeyBatch {
 export function storedLine({ key, dump, ttlMs, endsAtMs }: StoredKey): string {
   if (key.length + dump.length > MAX_DUMP_BYTES)
     throw new TribRefusal('BIG_KEYS', [
-      `[ERR] Key ${keyText(key)} takes ${Math.round(dump.length / 1e6)} MB, and trib saves keys of up to ${MAX_DUMP_BYTES / 1e6} MB.`,
-      "      The node's RDB file (BGSAVE) has it.",
+      backupMessages.keyTooLarge(keyText(key), Math.round(dump.length / 1e6), MAX_DUMP_BYTES / 1e6),
     ])
   return JSON.stringify([base64(key), ttlMs, base64(dump), ...(endsAtMs === undefined ? [] : [endsAtMs])])
 }

@@ -1,4 +1,5 @@
 import type { JobStatus } from '../../shared/job-status.ts'
+import type { Message } from '../../shared/message.ts'
 import type { Following, NodeBlock, Progress, Verified } from '../event.ts'
 import type { SlotRange } from '../../shared/slots.ts'
 
@@ -50,7 +51,7 @@ export interface PlannedBigKey {
 export interface ChangePreview {
   readonly kind: ChangeKind
   /** Each with the commands that it may send. Empty when there is nothing to do. */
-  readonly steps: readonly { readonly do: string; readonly words: string; readonly commands?: string }[]
+  readonly steps: readonly { readonly do: string; readonly words: Message; readonly commands?: string }[]
   /** How many keys a backup, a restore or an import would take. */
   readonly keyCount?: number | undefined
   /** The nodes of a new cluster as they will be. */
@@ -71,12 +72,12 @@ export interface ChangePreview {
     readonly slotCount: number
     readonly way: 'keys' | 'atomic'
     readonly command: string | undefined
-    readonly why: string
+    readonly why: Message
   }[]
   readonly bigKeys: readonly PlannedBigKey[]
   /** For repairs: why each is needed, and what may go wrong. */
-  readonly repairs: readonly { readonly why: string; readonly risk: string }[]
-  readonly warnings: readonly string[]
+  readonly repairs: readonly { readonly why: Message; readonly risk: Message }[]
+  readonly warnings: readonly Message[]
   /** Where the nodes of the plan are, newcomers included. */
   readonly nodes: readonly { readonly nodeId: string; readonly address: string }[]
   /** The whole preview as lines in redis-trib's format. */
@@ -104,9 +105,9 @@ export interface ChangeProgress {
   readonly stepCount: number
   readonly stepsDone: number
   /** The step that was started last, in words. */
-  readonly step: string | undefined
+  readonly step: Message | undefined
   /** What the user has to do by hand before it goes on. */
-  readonly request?: string | undefined
+  readonly request?: Message | undefined
   readonly moving: Progress | undefined
   /** The pairs of nodes between which slots move right now. */
   readonly lanes: readonly { readonly sourceId: string; readonly targetId: string }[]
@@ -120,11 +121,11 @@ export interface ChangeProgress {
   /** A live import waits for the user's word to switch over. */
   readonly awaitsSwitchOver?: boolean | undefined
   /** The last thing that it reported as done. */
-  readonly result?: string | undefined
+  readonly result?: Message | undefined
   /** What was compared at the end. */
   readonly verified?: Verified | undefined
   /** Why it stopped or failed. */
-  readonly message: string | undefined
+  readonly message: Message | undefined
   /** It can be resumed or rolled back. */
   readonly isUnfinished: boolean
   readonly recentLines: readonly string[]
@@ -160,9 +161,11 @@ export interface UnfinishedOperation extends ChangeOrigin {
   /** Whether a process on this machine is at it right now, a shell for example. */
   readonly isUnderWay: boolean
   /** Why it stopped; undefined if its process was killed. */
-  readonly failure: string | undefined
+  readonly failure: Message | undefined
+  /** The user asked for the stop. */
+  readonly isStopped: boolean
   /** The first of its steps in words, in order. */
-  readonly steps: readonly string[]
+  readonly steps: readonly Message[]
 }
 
 /** An operation that was carried out or rolled back, by this app or in a shell. */
@@ -180,5 +183,5 @@ export interface EndedOperation extends ChangeOrigin {
   readonly isReversible?: boolean | undefined
   readonly stepCount: number
   /** The first of its steps in words, in order. */
-  readonly steps: readonly string[]
+  readonly steps: readonly Message[]
 }

@@ -39,7 +39,7 @@ export function isReversible({ header, outcome }: JournalState): boolean {
 }
 
 export function unfinishedOf(
-  { header, done, isRollingBack, failure }: JournalState,
+  { header, done, isRollingBack, failure, isStopped }: JournalState,
   place: JournalPlace,
 ): UnfinishedOperation {
   const { operationId, plan } = header
@@ -48,7 +48,7 @@ export function unfinishedOf(
     operationId,
     plan.nodes.map(({ nodeId }) => nodeId),
   )
-  return { ...factsOf(header), stepsDone: done.size, isRollingBack, isUnderWay: isHeld, failure }
+  return { ...factsOf(header), stepsDone: done.size, isRollingBack, isUnderWay: isHeld, failure, isStopped }
 }
 
 export function endedOf(journal: JournalState): EndedOperation {

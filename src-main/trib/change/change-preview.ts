@@ -5,6 +5,7 @@ import type { ChangeRequest } from './change.ts'
 import { argumentsFor } from './change-arguments.ts'
 import { makeChange, runsWithoutPlan, type WantedChange } from './wanted-change.ts'
 import type { TribEvent } from '../event.ts'
+import { stepMessages } from '../messages/step.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { commandsOfStep } from '../plan/step-commands.ts'
 import { stepWords } from '../plan/step-words.ts'
@@ -42,7 +43,7 @@ export async function previewChange(
     kind: wanted.kind,
     steps:
       wanted.kind === 'backup'
-        ? [{ do: 'backup', words: `save all keys in ${wanted.folder}`, commands: 'SCAN, DUMP, PTTL' }]
+        ? [{ do: 'backup', words: stepMessages.saveKeys(wanted.folder), commands: 'SCAN, DUMP, PTTL' }]
         : shownSteps(steps, ways, (nodeId) => nodes.get(nodeId) ?? nodeId),
     keyCount: lastOf(events, 'key-count')?.keyCount,
     layout: events.filter((event) => event.kind === 'planned-node'),

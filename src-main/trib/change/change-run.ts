@@ -1,9 +1,12 @@
+import { errorText } from '../../shared/error.ts'
+import { joinMessages, hasCode, english, type Message } from '../../shared/message.ts'
 import type { ChangeProgress } from './change-data.ts'
 import type { TribEvent, TribListener } from '../event.ts'
+import { tribMessages } from '../messages/trib.ts'
 import type { Throttle } from '../mover/move-meter.ts'
 import { stepWords } from '../plan/step-words.ts'
 import type { Step } from '../plan/step.ts'
-import { TribRefusal } from '../refusal.ts'
+import { withoutPrefix, TribRefusal } from '../refusal.ts'
 import { asRefusal } from '../trib-node.ts'
 import { linesOf } from '../transcript/lines.ts'
 
@@ -115,8 +118,7 @@ export class ChangeRun {
   }
 
   private fail(error: unknown): void {
-    const message =
-      error instanceof TribRefusal ? reasonOf(error) : error instanceof Error ? error.message : String(error)
+    const message = error instanceof TribRefusal ? reasonOf(error) : errorText(error)
     if (error instanceof TribRefusal) this.keep(error.lines)
     const operationId = (error instanceof TribRefusal ? error.operationId : undefined) ?? this.state.operationId
     const isStopped = error instanceof TribRefusal && error.code === 'CANCELLED'
@@ -168,7 +170,7 @@ export class ChangeRun {
       case 'slot-moved':
         return this.change({ slotsMoved: this.state.slotsMoved + 1 })
       case 'settling':
-        this.keep([event.text])
+        this.keep([english(event.text)])
         return this.change({})
       case 'migration':
         return this.change({ migration: { source: event.source, target: event.target, state: event.state } })
@@ -200,9 +202,6 @@ function laneOf(step: Step): ChangeProgress['lanes'] {
 }
 
 /** Without the last lines, which name the commands that go on or back: the app has buttons for that. */
-function reasonOf({ code, lines }: TribRefusal): string {
-  return new TribRefusal(
-    code,
-    lines.filter((line) => !/^ +To (continue|undo): /.test(line)),
-  ).message
+function reasonOf({ parts }: TribRefusal): Message {
+  return joinMessages(parts.filter((part) => !hasCode(part, tribMessages.howToGoOn)).map(withoutPrefix))
 }

@@ -38,6 +38,8 @@ import { asRefusal, connectAll } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
 import { unlessGone } from '../verify/holders.ts'
 import { greatest } from '../../shared/extremes.ts'
+import { moveMessages } from '../messages/move.ts'
+import { tribMessages } from '../messages/trib.ts'
 
 /** What every subcommand that changes a cluster needs. */
 export interface ChangeRequest extends RunRequest {
@@ -78,7 +80,7 @@ export function refuseUnhealthy(view: ClusterView, options: ReportOptions, doing
   const serious = findings.filter(
     ({ code }) => code !== 'NODE_FAILED' && code !== 'NODE_UNREACHABLE' && code !== 'NODE_JOINING',
   )
-  if (serious.length > 0) throw new TribRefusal('NEEDS_FIX', [`*** Please fix your cluster problems before ${doing}`])
+  if (serious.length > 0) throw new TribRefusal('NEEDS_FIX', [tribMessages.needsFix(doing)])
 }
 
 /** Estimates the moves: all sources at once, but one move at a time for each source. */
@@ -165,7 +167,7 @@ async function chooseWays(
     }
     const { way, why } = await chooseWay(move, source, target, settings, keyByKey)
     if (way === 'keys' && settings.migration === 'atomic')
-      throw new TribRefusal('MOVE_FAILED', [`[ERR] The slots cannot be moved as a whole: ${why}`])
+      throw new TribRefusal('MOVE_FAILED', [moveMessages.notAtomic(why)])
     if (way === 'keys') byKeys.push(estimate)
     const command = way === 'keys' ? undefined : ATOMIC_SERVERS[way].command
     onEvent({
@@ -365,17 +367,12 @@ function refuseStale(plan: OperationPlan, view: ClusterView): void {
     plan.kind !== 'create' &&
     !plan.nodes.some(({ nodeId }) => view.loaded.some(({ myself }) => myself.nodeId === nodeId))
   )
-    throw new TribRefusal('BAD_PLAN', [
-      `[ERR] This plan is for another cluster than that of ${view.loaded[0]!.node.name}.`,
-    ])
+    throw new TribRefusal('BAD_PLAN', [tribMessages.planForOtherCluster(view.loaded[0]!.node.name)])
   // It would not be told to forget a node.
   const stranger = plan.steps.some((step) => step.do === 'forget')
     ? view.loaded.find(({ myself }) => !plan.nodes.some(({ nodeId }) => nodeId === myself.nodeId))
     : undefined
-  if (stranger !== undefined)
-    throw new TribRefusal('BAD_PLAN', [
-      `[ERR] The cluster has changed since the plan was made: node ${stranger.node.name} has joined. Plan again.`,
-    ])
+  if (stranger !== undefined) throw new TribRefusal('BAD_PLAN', [tribMessages.joinedSincePlan(stranger.node.name)])
   const joining = new Set(plan.steps.flatMap((step) => (step.do === 'meet' ? step.newcomerIds : [])))
   for (const step of plan.steps) {
     if (step.do === 'forget' && plan.kind === 'forget') refuseForgettingKeys(view, step.nodeId)
@@ -384,13 +381,9 @@ function refuseStale(plan: OperationPlan, view: ClusterView): void {
     const owned = new Set(slotsOf(source?.myself.slotRanges ?? []))
     const missing = slotsOf(step.ranges).find((slot) => !owned.has(slot))
     if (missing !== undefined)
-      throw new TribRefusal('BAD_PLAN', [
-        `[ERR] The cluster has changed since the plan was made: node ${step.sourceId} does not serve slot ${missing}. Plan again.`,
-      ])
+      throw new TribRefusal('BAD_PLAN', [tribMessages.slotMovedSincePlan(step.sourceId, missing)])
     const isPrimary = view.loaded.some(({ myself }) => myself.nodeId === step.targetId && myself.role !== 'replica')
     if (!isPrimary && !joining.has(step.targetId))
-      throw new TribRefusal('BAD_PLAN', [
-        `[ERR] The cluster has changed since the plan was made: node ${step.targetId} is not one of its primaries. Plan again.`,
-      ])
+      throw new TribRefusal('BAD_PLAN', [tribMessages.demotedSincePlan(step.targetId)])
   }
 }

@@ -6,6 +6,7 @@ import type { ChangeRequest, OperationPlan, RestartNode, TribEvent, TribListener
 import type { NodeAccess } from '../../client/target.ts'
 import { NetworkPath } from '../../client/transport/network-path.ts'
 import type { NodeAddress } from '../../shared/address.ts'
+import { english } from '../../shared/message.ts'
 import type { TribConsole } from './console.ts'
 import { savePlan } from './plan-file.ts'
 import {
@@ -157,7 +158,7 @@ function printer({ options }: TribArguments, console: TribConsole): TribListener
   if (options.has('json')) return (event: TribEvent) => console.print(JSON.stringify(event))
   return (event) => {
     if (event.kind === 'progress' && console.progress !== undefined) console.progress(event)
-    else if (event.kind === 'settling' && console.progress !== undefined) console.print(event.text)
+    else if (event.kind === 'settling' && console.progress !== undefined) console.print(english(event.text))
     else for (const line of linesOf(event)) console.print(console.paint(line))
   }
 }

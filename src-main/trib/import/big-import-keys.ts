@@ -1,6 +1,8 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import type { BigKey } from '../event.ts'
+import { importMessages } from '../messages/import.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { BigKeyWatch, bigKeySentence } from '../mover/big-keys.ts'
 import { keySizes } from '../mover/key-sizes.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
@@ -43,10 +45,7 @@ export class BigImportKeys {
   /** @throws TribRefusal BIG_KEYS if any were held back */
   refuse(): void {
     if (this.found.size === 0) return
-    const lines = [...this.found.values()].map((key) => `[ERR] ${bigKeySentence(key, this.source.name)}`)
-    throw new TribRefusal('BIG_KEYS', [
-      ...lines,
-      '      All other keys were imported. Raise cluster-node-timeout (trib set-timeout) and continue, or try it with --move-big-keys.',
-    ])
+    const lines = [...this.found.values()].map((key) => tribMessages.error(bigKeySentence(key, this.source.name)))
+    throw new TribRefusal('BIG_KEYS', [...lines, importMessages.bigKeysLeft])
   }
 }

@@ -1,6 +1,7 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
-import { plural } from '../../shared/plural.ts'
+import { importMessages } from '../messages/import.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { briefPortions } from '../mover/brief-portions.ts'
 import { keySizes } from '../mover/key-sizes.ts'
@@ -83,12 +84,12 @@ export class BringBack {
     await this.guard.refuseReplaced()
     this.context.onEvent({ kind: 'note', text: `*** ${broughtCount} keys are back at ${this.source.name}` })
     if (this.left.length === 0) return this.verify(movedKeysPath)
-    const more = this.left.length > MAX_NAMED ? [`    and ${this.left.length - MAX_NAMED} more`] : []
+    const more = this.left.length > MAX_NAMED ? [tribMessages.moreLines(this.left.length - MAX_NAMED)] : []
     throw new TribRefusal('BUSY_KEYS', [
-      `*** ${this.left.length} key(s) stay in the cluster, because ${this.source.name} has them, too:`,
+      importMessages.keysAtBoth(this.left.length, this.source.name),
       ...this.left.slice(0, MAX_NAMED).map((key) => `    - ${key}`),
       ...more,
-      'Their values may differ. Rename each at one of the two, and roll back again.',
+      importMessages.renameKeys,
     ])
   }
 
@@ -101,10 +102,7 @@ export class BringBack {
     let absentCount = 0
     for await (const { keys, isSettled } of readMovedKeys(movedKeysPath))
       if (isSettled) absentCount += keys.length - (await present(source, keys)).length
-    if (absentCount > 0)
-      verification?.doubt(
-        `Neither ${source.name} nor the cluster has ${plural(absentCount, 'key')} that the import had moved. They have expired, or were deleted or lost.`,
-      )
+    if (absentCount > 0) verification?.doubt(importMessages.movedKeysGone(source.name, absentCount))
     await verification?.watchServer(source)
   }
 
@@ -169,7 +167,7 @@ export class BringBack {
       isCopied: false,
       onEvent,
       migrate: (how) => owner.send(this.command(key, how), settings.migrateTimeoutMs * 2),
-      advice: 'The imported keys stay in the cluster.',
+      advice: importMessages.keysStay,
     })
     refuseFailure(owner, reply)
     if (isReached) this.reaching.add(ownerId)

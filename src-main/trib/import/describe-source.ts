@@ -14,6 +14,7 @@ import { fullNodeWarning } from '../preflight/room.ts'
 import { differentUsers } from '../preflight/users.ts'
 import { plural } from '../../shared/plural.ts'
 import type { NodeAccess } from '../../client/target.ts'
+import { importMessages } from '../messages/import.ts'
 import type { TribNode } from '../trib-node.ts'
 import { connectSource } from './import-source.ts'
 import { infoOf } from './live/info-of.ts'
@@ -106,7 +107,7 @@ export async function lookAtSource(
     if (overwrittenCount > 0)
       onEvent({
         kind: 'warning',
-        text: `The cluster has about ${plural(overwrittenCount, 'key')} of ${node.name} already. Their values are saved, and then overwritten.`,
+        text: importMessages.overwrites(overwrittenCount, node.name),
       })
     if (isDryRun === true) {
       onEvent({ kind: 'key-count', keyCount: await node.databaseSize() })

@@ -1,9 +1,11 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
+import type { Message } from '../../shared/message.ts'
 import { readKeys } from '../backup/key-reader.ts'
 import { restoreCommand } from '../backup/key-restorer.ts'
 import { callsIn, commandStatsOf } from '../command-calls.ts'
 import type { TribListener } from '../event.ts'
+import { importMessages } from '../messages/import.ts'
 import { LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import { TribRefusal } from '../refusal.ts'
 import { dropUnlessChanged, whatIsThere } from '../safe-deletion.ts'
@@ -27,7 +29,7 @@ export interface FirstKey {
   /** Throws if the receiver has been replaced by a replica. */
   readonly confirm?: () => Promise<void>
   /** What to tell the user if the sender reaches another server. */
-  readonly advice: string
+  readonly advice: Message
   readonly onEvent: TribListener
 }
 
@@ -117,8 +119,5 @@ function isAnswerOfServer(reply: RespValue): boolean {
 }
 
 function otherServer({ sender, receiver, advice }: FirstKey): TribRefusal {
-  return new TribRefusal('MOVE_FAILED', [
-    `[ERR] ${sender.name} reaches another server at ${receiver.name} than this machine does. A copy of one key may have gone there.`,
-    `      ${advice}`,
-  ])
+  return new TribRefusal('MOVE_FAILED', [importMessages.reachesOtherServer(sender.name, receiver.name, advice)])
 }

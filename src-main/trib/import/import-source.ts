@@ -4,6 +4,7 @@ import { refusalOfFailure, TribRefusal } from '../refusal.ts'
 import { SOURCE_SECRETS } from '../command-line/options.ts'
 import { TribNode } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
+import { importMessages } from '../messages/import.ts'
 import { refuseClusterNode } from './refuse-cluster-node.ts'
 
 /**
@@ -42,9 +43,6 @@ export async function logInAtSource(
     node?.close()
     if (!(error instanceof ConnectFailure) || !['no-auth', 'wrong-password'].includes(error.reason)) throw error
     const { code, lines } = refusalOfFailure(error)
-    throw new TribRefusal(code, [
-      ...lines,
-      `      It is the server that keys are imported from: give ${SOURCE_SECRETS}.`,
-    ])
+    throw new TribRefusal(code, [...lines, importMessages.sourceNeedsPassword(SOURCE_SECRETS)])
   }
 }

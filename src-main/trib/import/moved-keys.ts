@@ -1,6 +1,7 @@
 import { closeSync, createReadStream, existsSync, fdatasyncSync, openSync, rmSync, writeFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import type { Bytes } from '../../shared/bytes.ts'
+import { importMessages } from '../messages/import.ts'
 import { TribRefusal } from '../refusal.ts'
 
 /** Keys that were sent together. */
@@ -45,11 +46,7 @@ export class MovedKeys {
    * @throws TribRefusal if that earlier run has not ended
    */
   static refuseBegun(path: string): void {
-    if (existsSync(path))
-      throw new TribRefusal('BAD_PLAN', [
-        '[ERR] This plan was started before and never finished. Resume that operation or roll it back first: slotscope trib resume',
-        `      If it is not listed there, it has ended: then delete ${path}`,
-      ])
+    if (existsSync(path)) throw new TribRefusal('BAD_PLAN', [importMessages.startedBefore(path)])
   }
 
   /** Call it before the first keys are sent. */

@@ -1,4 +1,5 @@
 import { infoFields } from '../../client/replies/info.ts'
+import { importMessages } from '../messages/import.ts'
 import { commandFailed } from '../mover/slot-commands.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -8,8 +9,7 @@ import type { TribNode } from '../trib-node.ts'
  * @throws TribRefusal, ConnectFailure
  */
 export async function refuseClusterNode(node: TribNode): Promise<void> {
-  if (await isClusterNode(node))
-    throw new TribRefusal('BAD_ARGUMENT', ['[ERR] The source node should not be a cluster node.'])
+  if (await isClusterNode(node)) throw new TribRefusal('BAD_ARGUMENT', [importMessages.sourceIsClusterNode])
 }
 
 /** @throws TribRefusal, ConnectFailure */

@@ -1,4 +1,5 @@
 import type { Bytes } from '../../shared/bytes.ts'
+import { english, type Message } from '../../shared/message.ts'
 import { keyFilesIn, LIBRARY_FILE } from '../backup/backup-folder.ts'
 import { batchesOf } from '../backup/key-files.ts'
 import { KeyOwners } from '../backup/key-owners.ts'
@@ -12,7 +13,7 @@ import type { OperationContext } from '../operation/operation-context.ts'
 import { RoomWatch } from '../preflight/room-watch.ts'
 import { refuseStopped } from '../refusal.ts'
 import { whatIsThere } from '../safe-deletion.ts'
-import { plural } from '../../shared/plural.ts'
+import { importMessages } from '../messages/import.ts'
 import type { TribNode } from '../trib-node.ts'
 import { dropEqualCopies } from './equal-copies.ts'
 import { namesOf } from './live/live-words.ts'
@@ -47,12 +48,10 @@ export async function restoreOverwritten(source: TribNode, context: OperationCon
   }
   onEvent({
     kind: 'note',
-    text: `Of what the import had overwritten: ${restorer.summary} The former values stay in ${folders.join(', ')}`,
+    text: `Of what the import had overwritten: ${english(restorer.summary)} The former values stay in ${folders.join(', ')}`,
   })
   if (otherCount === 0) return
-  verification?.doubt(
-    `The cluster has other values than before the import for ${plural(otherCount, 'key')}. Clients may have written them, so they stay.`,
-  )
+  verification?.doubt(importMessages.changedValuesStay(otherCount))
   overwritten.tell(owners.nodes[0]!.name)
 }
 
@@ -84,9 +83,7 @@ export async function notOverwritten(keys: ReadonlySet<Bytes>, context: Operatio
 export async function doubtFormerValues(context: OperationContext): Promise<void> {
   const keys = context.verification?.isDisturbed === true ? await withFormerValues(() => true, context) : []
   if (keys.length === 0) return
-  context.verification?.doubt(
-    `A master was restarted or replaced, and ${plural(keys.length, 'key')} have the same value as before the import: ${namesOf(keys, keys.length)}. If the source had other values, the cluster has lost those.`,
-  )
+  context.verification?.doubt(importMessages.oldValuesBack(keys.length, namesOf(keys, keys.length)))
 }
 
 async function withFormerValues(isWanted: (key: Bytes) => boolean, context: OperationContext): Promise<Bytes[]> {
@@ -135,13 +132,10 @@ export async function restoreReplacedLibraries(
   const former = new Map(asideFolder === undefined ? [] : readLibraryFile(asideFolder, LIBRARY_FILE).toReversed())
   if (former.size === 0) return []
   const restored = await carryLibraries(former, await presentPrimaries(context), { replace: false, isOwn, onEvent })
-  if (restored.length < former.size)
-    verification?.doubt(
-      `Not all function libraries that --replace had overwritten are back. Their former code is in ${asideFolder}`,
-    )
+  if (restored.length < former.size) verification?.doubt(importMessages.librariesNotBack(asideFolder))
   return restored
 }
 
-export function stayingLibrariesWarning(names: readonly Bytes[]): string {
-  return `Function libraries that were copied stay in the cluster: ${names.join(', ')}`
+export function stayingLibrariesWarning(names: readonly Bytes[]): Message {
+  return importMessages.librariesStay(names.join(', '))
 }

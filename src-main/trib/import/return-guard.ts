@@ -1,6 +1,7 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { formatAddress } from '../../shared/address.ts'
 import { keepAside, unusedFolder } from '../backup/keep-aside.ts'
+import { importMessages } from '../messages/import.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -61,11 +62,8 @@ export class ReturnGuard {
         : [formatAddress(primary)]
     if (successor === undefined) return
     throw new TribRefusal('MOVE_FAILED', [
-      `[ERR] ${successor} has taken the place of ${source.name} as the primary, so keys that go back would be lost.`,
-      `      Make ${source.name} the only primary again, and roll back then. Or import the remaining keys from ${successor}.`,
-      ...(this.hasSaved
-        ? [`      The keys that went back are saved: ${shellLine(['restore', 'HOST:PORT', this.folder!])}`]
-        : []),
+      importMessages.sourceReplaced(successor, source.name),
+      ...(this.hasSaved ? [importMessages.returnedKeysSaved(shellLine(['restore', 'HOST:PORT', this.folder!]))] : []),
     ])
   }
 }

@@ -3,7 +3,7 @@ import type { StepContext } from '../operation/operation-context.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../../client/server-facts.ts'
-import { plural } from '../../shared/plural.ts'
+import { importMessages } from '../messages/import.ts'
 import type { TribNode } from '../trib-node.ts'
 import { readMovedKeys, readSourceAtStart, type SourceFacts } from './moved-keys.ts'
 
@@ -35,12 +35,9 @@ export async function checkSameSource(
   const leftCount = Math.max(0, first.keyCount - movedCount)
   const isOtherProcess = now.runId !== first.runId && now.runId !== '' && first.runId !== ''
   if (!isOtherProcess && now.keyCount + movedCount + unsureCount >= first.keyCount / 2) return
-  const text = `${source.name} ${isOtherProcess ? 'was restarted or replaced' : 'has lost keys'} since this import began. It has ${plural(now.keyCount, 'key')}, and should have ${leftCount}.`
+  const text = importMessages.sourceChanged(source.name, isOtherProcess, now.keyCount, leftCount)
   const isPlausible = now.keyCount === 0 || (now.keyCount <= leftCount && now.keyCount >= leftCount - unsureCount)
   if (isOtherProcess && !isPlausible && acceptsMissingKeys !== true)
-    throw new TribRefusal('KEYS_MISSING', [
-      `[ERR] ${text}`,
-      '      Make sure that it is the same server. Then repeat the command with --accept-missing-keys.',
-    ])
+    throw new TribRefusal('KEYS_MISSING', [importMessages.confirmSource(text)])
   verification?.doubtForGood(text)
 }

@@ -4,6 +4,7 @@ import { keyText } from '../transcript/key-text.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { presentPrimary } from '../operation/present-primary.ts'
 import { slotsOf } from '../../shared/slots.ts'
+import { importMessages } from '../messages/import.ts'
 import { TribRefusal } from '../refusal.ts'
 
 /** Which node serves a key, according to the nodes themselves. */
@@ -49,11 +50,7 @@ export class SlotOwners {
   ownerOf(key: Bytes): string {
     const slot = keySlot(key)
     const owner = this.owners.get(slot)
-    if (owner === undefined)
-      throw new TribRefusal('NEEDS_FIX', [
-        `[ERR] Slot ${slot} of key ${keyText(key)} is not served by any node that this operation knows.`,
-        '      If nodes have joined since it began, start a new one for the keys that are left.',
-      ])
+    if (owner === undefined) throw new TribRefusal('NEEDS_FIX', [importMessages.slotUnknown(slot, keyText(key))])
     return owner
   }
 }

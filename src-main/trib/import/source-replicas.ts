@@ -39,14 +39,6 @@ export async function promotedReplicas(
   return [...new Set(left.filter((_, i) => arePrimaries[i]).map(formatAddress))]
 }
 
-export function rivalWarning(name: string): string {
-  return `${name} acts as a primary, too. What clients have written there is not copied.`
-}
-
-export function strangerWarning(name: string, sourceName: string): string {
-  return `${name} is named as a replica of ${sourceName}, but the server at that address has other data, and is left as it is. One of the old servers may still take writes.`
-}
-
 /** False only if the server says that it has no replica, and remembers none. @throws ConnectFailure */
 export async function mayBeReplicated(server: TribNode): Promise<boolean> {
   const info = await infoOf(server, 'replication')

@@ -1,3 +1,5 @@
+import type { Message } from '../../shared/message.ts'
+import { importMessages } from '../messages/import.ts'
 import { settingOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -8,17 +10,12 @@ import type { TribNode } from '../trib-node.ts'
  * @returns a warning if that password would cross the network unencrypted
  * @throws TribRefusal TARGET_REFUSES, ConnectFailure
  */
-export async function refuseSourceWithoutTls(source: TribNode, owner: TribNode): Promise<string | undefined> {
+export async function refuseSourceWithoutTls(source: TribNode, owner: TribNode): Promise<Message | undefined> {
   if (!owner.speaksTls) return undefined
-  const advice = 'Use --live, which copies the keys through this machine.'
+  const advice = importMessages.useLive
   const tellsSettings = (await settingOf(source, 'port')) !== undefined
   if (tellsSettings && (await settingOf(source, 'tls-cluster')) !== 'yes') {
-    throw new TribRefusal('TARGET_REFUSES', [
-      `[ERR] The cluster is reached with TLS, and ${source.name} would send it keys and password without (tls-cluster no).`,
-      `      ${advice}`,
-    ])
+    throw new TribRefusal('TARGET_REFUSES', [importMessages.keysWithoutTls(source.name, advice)])
   }
-  return owner.hasPassword && !source.speaksTls
-    ? `The cluster's password goes to ${source.name} without TLS. ${advice}`
-    : undefined
+  return owner.hasPassword && !source.speaksTls ? importMessages.passwordWithoutTls(source.name, advice) : undefined
 }

@@ -1,7 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { sameAddress } from '../../shared/address.ts'
+import type { Message } from '../../shared/message.ts'
 import { slotSignature } from '../agreement.ts'
 import type { TribListener } from '../event.ts'
+import { stepMessages } from '../messages/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { NodeView, TribNode } from '../trib-node.ts'
 
@@ -27,7 +29,7 @@ const POLL_MS = 20
 const SAY_EVERY_MS = 3000
 
 /** What one node's view still lacks, in words. `views` holds the views of all nodes, in their order. */
-type LackOf = (joining: JoiningNode, view: NodeView, views: readonly NodeView[]) => string | undefined
+type LackOf = (joining: JoiningNode, view: NodeView, views: readonly NodeView[]) => Message | undefined
 
 /**
  * Waits until `lackOf` finds nothing lacking in any node's view.
@@ -42,10 +44,7 @@ async function waitUntil(wait: JoinWait, lackOf: LackOf): Promise<void> {
     if (lack === undefined) return
     const now = performance.now()
     if (now - startedAt > wait.timeoutMs)
-      throw new TribRefusal('JOIN_TIMEOUT', [
-        `[ERR] The cluster did not join within ${Math.round(wait.timeoutMs / 1000)} s.`,
-        `      ${lack}`,
-      ])
+      throw new TribRefusal('JOIN_TIMEOUT', [stepMessages.joinTimeout(Math.round(wait.timeoutMs / 1000), lack)])
     if (now - saidAt > SAY_EVERY_MS) {
       saidAt = now
       wait.onEvent({ kind: 'waiting', text: lack, elapsedMs: Math.round(now - startedAt) })
@@ -55,7 +54,7 @@ async function waitUntil(wait: JoinWait, lackOf: LackOf): Promise<void> {
   }
 }
 
-async function firstLack(nodes: readonly JoiningNode[], lackOf: LackOf): Promise<string | undefined> {
+async function firstLack(nodes: readonly JoiningNode[], lackOf: LackOf): Promise<Message | undefined> {
   const views = await Promise.all(nodes.map(({ node }) => node.view()))
   return nodes.map((joining, i) => lackOf(joining, views[i]!, views)).find((lack) => lack !== undefined)
 }
@@ -76,11 +75,11 @@ export function waitUntilMet(wait: JoinWait): Promise<void> {
       const isGreetingAgain = view.lines.some(
         (line) => line.flags.has('handshake') && views.some(({ myself }) => sameAddress(myself.address, line.address)),
       )
-      return isGreetingAgain ? `${node.name} is still in a handshake.` : undefined
+      return isGreetingAgain ? stepMessages.inHandshake(node.name) : undefined
     }
     const { busPort } = views[wait.nodes.indexOf(absent[0]!)]!.myself
     // Most joins that hang do so because the bus port is closed (redis#2816, redis#6372).
-    return `${node.name} has not met ${absent.map((other) => other.node.name).join(', ')} yet. Is its bus port ${busPort} open to the other nodes?`
+    return stepMessages.notMet(node.name, absent.map((other) => other.node.name).join(', '), busPort)
   })
 }
 
@@ -88,11 +87,11 @@ export function waitUntilMet(wait: JoinWait): Promise<void> {
 export function waitUntilAgreed(wait: JoinWait): Promise<void> {
   return waitUntil(wait, ({ node }, view, [first]) => {
     if (slotSignature(view.lines) !== slotSignature(first!.lines))
-      return `${node.name} and ${wait.nodes[0]!.node.name} do not agree on the slots yet.`
+      return stepMessages.slotsDisagree(node.name, wait.nodes[0]!.node.name)
     const primaryOf = new Map(view.lines.map((line) => [line.nodeId, line.primaryId]))
     const stale = wait.nodes.find(({ nodeId, primaryId }) => primaryOf.get(nodeId) !== primaryId)
-    if (stale) return `${node.name} does not know the role of ${stale.node.name} yet.`
-    return view.lines.some((line) => line.flags.has('handshake')) ? `${node.name} is still in a handshake.` : undefined
+    if (stale) return stepMessages.roleUnknown(node.name, stale.node.name)
+    return view.lines.some((line) => line.flags.has('handshake')) ? stepMessages.inHandshake(node.name) : undefined
   })
 }
 
@@ -103,11 +102,10 @@ export function waitUntilAgreed(wait: JoinWait): Promise<void> {
 export function waitUntilOk(wait: JoinWait): Promise<void> {
   return waitUntil(wait, ({ node }, view) => {
     const state = view.info.get('cluster_state') ?? 'unknown'
-    return state === 'ok' ? undefined : `${node.name} says cluster_state:${state}.`
+    return state === 'ok' ? undefined : stepMessages.clusterState(node.name, state)
   })
 }
 
 export function refuseCancelled(signal: AbortSignal | undefined): void {
-  if (signal?.aborted === true)
-    throw new TribRefusal('CANCELLED', ['*** Cancelled. The nodes keep what was done so far.'])
+  if (signal?.aborted === true) throw new TribRefusal('CANCELLED', [stepMessages.joinCancelled])
 }

@@ -1,6 +1,7 @@
 import type { LoadedNode } from '../cluster-view.ts'
 import { databaseSizes } from '../databases.ts'
 import { refuseFormerMember } from '../forgotten-nodes.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { refuseUnreachable } from '../reach.ts'
 import { TribRefusal } from '../refusal.ts'
 import { allOrFirstFailure, type TribNode } from '../trib-node.ts'
@@ -19,9 +20,7 @@ export async function readNewcomers(
   for (const { myself, node } of newcomers) {
     const twin = nameById.get(myself.nodeId)
     if (twin !== undefined)
-      throw new TribRefusal('DUPLICATE_NODE', [
-        `[ERR] ${twin} and ${node.name} are the same node, or have the same node id ${myself.nodeId}.`,
-      ])
+      throw new TribRefusal('DUPLICATE_NODE', [tribMessages.sameNode(twin, node.name, myself.nodeId)])
     nameById.set(myself.nodeId, node.name)
   }
   const knownIds = new Set(members.flatMap(({ lines }) => lines.map(({ nodeId }) => nodeId)))
@@ -34,12 +33,7 @@ async function readNewcomer(node: TribNode): Promise<LoadedNode> {
   const [view, sizes] = await Promise.all([node.view(), databaseSizes(node)])
   const database = sizes[0]?.database ?? 0
   if (view.lines.length > 1 || sizes.length > 0)
-    throw new TribRefusal('NOT_EMPTY', [
-      `[ERR] Node ${node.name} is not empty. Either the node already knows other nodes (check with CLUSTER NODES) or contains some key in database ${database}.`,
-    ])
-  if (view.myself.slotRanges.length > 0)
-    throw new TribRefusal('NOT_EMPTY', [
-      `[ERR] Node ${node.name} is not empty. It serves slots already (check with CLUSTER NODES).`,
-    ])
+    throw new TribRefusal('NOT_EMPTY', [tribMessages.nodeNotEmpty(node.name, database)])
+  if (view.myself.slotRanges.length > 0) throw new TribRefusal('NOT_EMPTY', [tribMessages.nodeServesSlots(node.name)])
   return { node, ...view }
 }

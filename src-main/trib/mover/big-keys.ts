@@ -1,5 +1,8 @@
 import type { Bytes } from '../../shared/bytes.ts'
+import type { Message } from '../../shared/message.ts'
 import type { BigKey } from '../event.ts'
+import { moveMessages } from '../messages/move.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { nodeTimeoutMsOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -59,13 +62,19 @@ export function bigKey(key: Bytes, slot: number, sizeBytes: number): BigKey {
   return { key, slot, sizeBytes, stopMs: Math.round(sizeBytes / BYTES_PER_MS) }
 }
 
-export function bigKeySentence({ key, slot, sizeBytes, stopMs }: BigKey, nodeName: string): string {
-  return `Key ${JSON.stringify(key)} (slot ${slot}, at ${nodeName}) takes ${Math.round(sizeBytes / 1e6)} MB: moving it will stop both nodes for about ${(stopMs / 1000).toFixed(1)} s, longer than a quarter of the node timeout.`
+export function bigKeySentence({ key, slot, sizeBytes, stopMs }: BigKey, nodeName: string): Message {
+  return moveMessages.bigKey(
+    JSON.stringify(key),
+    slot,
+    nodeName,
+    Math.round(sizeBytes / 1e6),
+    (stopMs / 1000).toFixed(1),
+  )
 }
 
 export function refuseBigKeys(keys: readonly BigKey[], nodeName: string): TribRefusal {
   return new TribRefusal('BIG_KEYS', [
-    ...keys.map((key) => `[ERR] ${bigKeySentence(key, nodeName)}`),
-    '      None of these slots was moved. --move-big-keys moves them anyway, and raises the node timeout meanwhile.',
+    ...keys.map((key) => tribMessages.error(bigKeySentence(key, nodeName))),
+    moveMessages.bigKeysNotMoved,
   ])
 }

@@ -1,4 +1,5 @@
 import type { Bytes } from '../../shared/bytes.ts'
+import { moveMessages } from '../messages/move.ts'
 import { nodeTimeoutMsOf } from '../node-settings.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { JOIN_TIMEOUT_MS, waitFor } from '../operation/wait-joined.ts'
@@ -69,7 +70,7 @@ export class FailoverGuard {
     if (isGiven && this.timeoutMs < migrateTimeoutMs)
       context.onEvent({
         kind: 'warning',
-        text: `MIGRATE waits only ${this.timeoutMs} ms for ${target.name}, because a replica may replace it after that. To wait longer, raise cluster-node-timeout.`,
+        text: moveMessages.shortTimeout(this.timeoutMs, target.name),
       })
     this.commandsAtOnce =
       replicaIds.length > 0 ? Math.max(1, Math.floor((nodeTimeoutMs * BLOCKING_SHARE) / this.timeoutMs)) : Infinity
@@ -158,13 +159,11 @@ export class FailoverGuard {
           await unreplicated.save()
         if (successor !== undefined)
           throw new TribRefusal('MOVE_FAILED', [
-            `[ERR] Node ${target.name} was replaced by its replica ${successor.name} while it received keys.`,
+            moveMessages.targetReplaced(target.name, successor.name),
             ...unreplicated.advice,
           ])
-        if (isSuspected) return `${target.name} was away, and a replica may be about to replace it.`
-        return isBehind
-          ? `No replica of ${target.name} keeps up with it. If one took over, keys would be lost.`
-          : undefined
+        if (isSuspected) return moveMessages.mayBeReplaced(target.name)
+        return isBehind ? moveMessages.replicasBehind(target.name) : undefined
       },
       JOIN_TIMEOUT_MS,
       POLL_MS,

@@ -1,6 +1,7 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import type { TribListener } from '../event.ts'
 import { infoOf } from '../import/live/info-of.ts'
+import { moveMessages } from '../messages/move.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -34,14 +35,12 @@ export async function shortenFarExpiries(node: TribNode, keys: readonly Bytes[],
   )
   for (const [i, reply] of replies.entries()) {
     if (reply.type === 'error')
-      throw new TribRefusal('MOVE_FAILED', [
-        `[ERR] Key ${keyText(far[i]!)} at ${node.name} expires so late that MIGRATE would lose it, and that could not be changed: ${reply.message}`,
-      ])
+      throw new TribRefusal('MOVE_FAILED', [moveMessages.expiryTooLate(keyText(far[i]!), node.name, reply.message)])
   }
   if (!warned.has(node))
     onEvent({
       kind: 'warning',
-      text: `Keys at ${node.name}, such as ${keyText(far[0]!)}, have the greatest expiry time, with which MIGRATE loses them. They now expire a year earlier, in 292 million years.`,
+      text: moveMessages.expiryShortened(node.name, keyText(far[0]!)),
     })
   warned.add(node)
 }

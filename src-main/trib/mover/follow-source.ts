@@ -2,6 +2,7 @@ import type { StepContext } from '../operation/operation-context.ts'
 import { presentPrimary } from '../operation/present-primary.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import { slotsOf } from '../../shared/slots.ts'
+import { stepMessages } from '../messages/step.ts'
 import type { TribNode } from '../trib-node.ts'
 import { setEverySlot } from './slot-commands.ts'
 
@@ -40,7 +41,7 @@ async function follow(
   if (left.length === 0) return
   await waitFor(context, async () => {
     const isKnown = (await importer.view()).lines.some(({ nodeId, role }) => nodeId === sourceId && role === 'primary')
-    return isKnown ? undefined : `${importer.name} does not know yet that ${source.name} is a primary.`
+    return isKnown ? undefined : stepMessages.primaryUnknown(importer.name, source.name)
   })
   await setEverySlot(importer, left, ['NODE', sourceId])
   await setEverySlot(importer, left, ['IMPORTING', sourceId])

@@ -5,6 +5,8 @@ import type { SlotMove } from '../plan/plan-primary.ts'
 import { slotsOf } from '../../shared/slots.ts'
 import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../../client/server-facts.ts'
+import { errorText } from '../../shared/error.ts'
+import { moveMessages } from '../messages/move.ts'
 import type { TribNode } from '../trib-node.ts'
 import { nameOwner } from './hearing.ts'
 import { waitForPongs } from './open-pings.ts'
@@ -83,9 +85,7 @@ async function failureToTell(
     const at = errors.findIndex((error) => error !== undefined)
     return at === -1
       ? undefined
-      : new TribRefusal('MOVE_FAILED', [
-          `[ERR] Node ${source.name} refused the change of slot ${slots[at]}: ${errors[at]}`,
-        ])
+      : new TribRefusal('MOVE_FAILED', [moveMessages.slotChangeRefused(source.name, slots[at], errors[at])])
   } catch (error) {
     return error
   }
@@ -135,10 +135,10 @@ export async function tellOthers(
       try {
         await nameOwner(await nodes.get(nodeId), slots, targetId)
       } catch (error) {
-        const why = error instanceof Error ? error.message : String(error)
+        const why = errorText(error)
         onEvent({
           kind: 'warning',
-          text: `Node ${nodes.nameOf(nodeId)} was not told about ${slots.length} moved slots, and will learn of them by gossip: ${why}`,
+          text: moveMessages.nodeNotTold(nodes.nameOf(nodeId), slots.length, why),
         })
       }
     }),

@@ -9,6 +9,7 @@ import { dropCopies, whatIsThere } from '../safe-deletion.ts'
 import { BatchSize } from './batch-size.ts'
 import { keepAside } from '../backup/keep-aside.ts'
 import { plural } from '../../shared/plural.ts'
+import { moveMessages } from '../messages/move.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { keySizes } from './key-sizes.ts'
 import { briefPortions } from './brief-portions.ts'
@@ -62,11 +63,7 @@ export class KeyMover {
   async move(keysBySlot: readonly (readonly Bytes[])[], { areLight = false } = {}): Promise<void> {
     const { meter, signal } = this.context
     for await (const turn of areLight ? this.turns(keysBySlot) : this.briefTurns(keysBySlot)) {
-      if (isGraceOver(signal))
-        throw new TribRefusal('CANCELLED', [
-          '*** Stopped between two keys.',
-          '      Their slot stays open until you resume or roll back.',
-        ])
+      if (isGraceOver(signal)) throw new TribRefusal('CANCELLED', [moveMessages.stoppedInSlot])
       const keyCount = turn.reduce((sum, batch) => sum + batch.length, 0)
       await meter.admit(keyCount, signal, () => keySizes(this.ends.source, turn.flat()), this.ends.target.name)
       const startedAt = performance.now()
@@ -160,9 +157,7 @@ export class KeyMover {
     if (back.length === 0) return
     for (const key of back)
       this.context.onEvent({ kind: 'note', text: `*** May be back although it was deleted: ${keyText(key)}` })
-    this.context.verification?.doubtForGood(
-      `${target.name} got ${plural(back.length, 'key')} after MIGRATE had timed out. Those that clients had removed at ${source.name} meanwhile are back.`,
-    )
+    this.context.verification?.doubtForGood(moveMessages.lateKeys(target.name, back.length, source.name))
   }
 
   /** The keys may be at both nodes now. The connection that has taken them there can still finish their move. */
@@ -260,29 +255,23 @@ export class KeyMover {
 
   private busy(keys: readonly Bytes[]): TribRefusal {
     return new TribRefusal('BUSY_KEYS', [
-      `*** Found ${keys.length} key(s) in both source node and target node having different values.`,
-      `    Source node: ${this.ends.source.name}`,
-      `    Target node: ${this.ends.target.name}`,
-      '    Keys(s):',
+      moveMessages.valuesDiffer(keys.length, this.ends.source.name, this.ends.target.name),
       ...keys.map((key) => `    - ${key}`),
-      'Please fix the above key(s) manually and try again or relaunch the command',
-      "with --replace: then the source node's values stay and the target node's are saved to disk.",
+      moveMessages.fixKeys,
+      moveMessages.orReplace,
     ])
   }
 
   private failed(error: Bytes): TribRefusal {
     if (isLastingRefusal(error)) return refuseTarget(this.ends.target, error)
     if (error.includes('IOERR')) return this.unreached(error)
-    return new TribRefusal('MOVE_FAILED', [
-      `[ERR] Moving keys from ${this.ends.source.name} to ${this.ends.target.name} failed: ${error}`,
-    ])
+    return new TribRefusal('MOVE_FAILED', [moveMessages.failed(this.ends.source.name, this.ends.target.name, error)])
   }
 
   private unreached(error: Bytes): TribRefusal {
     const { source, target, targetAddress } = this.ends
     return new TribRefusal('MOVE_FAILED', [
-      `[ERR] Node ${source.name} does not reach node ${target.name} at ${formatAddress(targetAddress)}: ${error}`,
-      '      MIGRATE connects to that address: it must be open to the other nodes, not only to you.',
+      moveMessages.targetUnreachable(source.name, target.name, formatAddress(targetAddress), error),
     ])
   }
 }

@@ -4,6 +4,7 @@ import type { NodeAddress } from '../../shared/address.ts'
 import { settingOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../../client/server-facts.ts'
+import { moveMessages } from '../messages/move.ts'
 import type { TribNode } from '../trib-node.ts'
 import { refuseOtherRoute } from './route-probe.ts'
 
@@ -26,8 +27,7 @@ export async function migrationAddress(
   credentials?: Credentials,
 ): Promise<NodeAddress> {
   const known = (await source.view()).lines.find(({ nodeId }) => nodeId === targetId)
-  if (known === undefined)
-    throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${source.name} does not know node ${target.name}.`])
+  if (known === undefined) throw new TribRefusal('MOVE_FAILED', [moveMessages.targetUnknown(source.name, target.name)])
   const listed = known.address.host === '' ? target.address : known.address
   const { host = listed.host, isCertain } = await innerHost(target)
   const address = { host, port: (await portFor(source, target)) ?? listed.port }
@@ -70,10 +70,7 @@ async function portFor(source: TribNode, target: TribNode): Promise<number | und
   const port =
     usesTls === 'yes' ? (portOf(announcedSecure) ?? portOf(secure)) : (portOf(announcedPlain) ?? portOf(plain))
   if (port !== undefined) return port
-  throw new TribRefusal('MOVE_FAILED', [
-    `[ERR] Node ${source.name} speaks ${usesTls === 'yes' ? 'TLS' : 'no TLS'} to other nodes (tls-cluster ${usesTls}), and node ${target.name} has no such port.`,
-    `      Give ${target.name} a ${usesTls === 'yes' ? 'tls-port' : 'port'}, or set tls-cluster to the same everywhere.`,
-  ])
+  throw new TribRefusal('MOVE_FAILED', [moveMessages.portMissing(source.name, usesTls === 'yes', usesTls, target.name)])
 }
 
 function portOf(text: string | undefined): number | undefined {
@@ -89,8 +86,6 @@ export async function refuseOldAuthentication(source: TribNode, credentials: Cre
   const { redisVersion } = await serverFacts(source)
   const since = credentials.username === undefined ? AUTH_SINCE : AUTH2_SINCE
   if (redisVersion === undefined || redisVersion >= since) return
-  const takes = credentials.username === undefined ? 'a password since Redis 4.0.7' : 'a user name since Redis 6.0'
-  throw new TribRefusal('MOVE_FAILED', [
-    `[ERR] Node ${source.name} is too old to log in at other nodes: MIGRATE takes ${takes}. Update it, or remove the password while keys move.`,
-  ])
+  const takes = credentials.username === undefined ? moveMessages.takesPassword : moveMessages.takesUser
+  throw new TribRefusal('MOVE_FAILED', [moveMessages.tooOldToLogIn(source.name, takes)])
 }

@@ -3,6 +3,7 @@ import { savingOnlyLibraries } from '../only-libraries.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { slotsOf } from '../../shared/slots.ts'
+import { moveMessages } from '../messages/move.ts'
 import { refuseThreadedWrites } from '../preflight/threaded-writes.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -38,14 +39,14 @@ async function moveBetween(move: SlotMove, source: TribNode, target: TribNode, c
     const outcome = await (await AtomicMover.prepare(move, context, way)).run()
     if (outcome === 'moved') return
     if (context.settings.migration === 'atomic')
-      throw new TribRefusal('MOVE_FAILED', [`[ERR] The slots cannot be moved as a whole: ${outcome.refusal}`])
+      throw new TribRefusal('MOVE_FAILED', [moveMessages.notAtomic(outcome.refusal)])
     context.onEvent({
       kind: 'warning',
-      text: `Moving slots from ${source.name} to ${target.name} key by key, because they cannot be moved as a whole: ${outcome.refusal}`,
+      text: moveMessages.fallsBackToKeys(source.name, target.name, outcome.refusal),
     })
     await refuseThreadedWrites(source)
   } else if (context.settings.migration === 'atomic')
-    throw new TribRefusal('MOVE_FAILED', [`[ERR] The slots cannot be moved as a whole: ${why}`])
+    throw new TribRefusal('MOVE_FAILED', [moveMessages.notAtomic(why)])
   const msetex = await MsetexCalls.at(source)
   await (await SlotMover.prepare(move, context)).run().finally(() => msetex.doubtUnrouted(context))
 }
@@ -74,8 +75,5 @@ async function refuseLosingStrays(source: TribNode, context: StepContext): Promi
   // Keys of slots that it imports would be lost as well.
   const strayCount = strayCountOf(keys, { ...keys.myself, importing: [] })
   if (strayCount === 0) return
-  throw new TribRefusal('NEEDS_FIX', [
-    `[ERR] Node ${source.name} has ${strayCount} key(s) of slots that it does not serve. It would lose them with its last slot.`,
-    '      slotscope trib fix brings them to their owners first.',
-  ])
+  throw new TribRefusal('NEEDS_FIX', [moveMessages.straysLostWithLastSlot(source.name, strayCount)])
 }

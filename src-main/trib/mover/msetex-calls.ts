@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { countCalls } from '../command-calls.ts'
+import { moveMessages } from '../messages/move.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -39,10 +40,7 @@ export class MsetexCalls {
   async refuseRunning(): Promise<void> {
     await delay(QUIET_MS)
     if (!(await this.haveGrown())) return
-    throw new TribRefusal('TARGET_REFUSES', [
-      `[ERR] Clients send MSETEX to ${this.source.name}, which does not redirect it. What they write to a moving slot would be lost.`,
-      '      Stop these clients, or let them use SET.',
-    ])
+    throw new TribRefusal('TARGET_REFUSES', [moveMessages.msetexNotRedirected(this.source.name)])
   }
 
   /** Call it after keys have moved one by one. */

@@ -3,6 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import { serverFacts } from '../../client/server-facts.ts'
+import { moveMessages } from '../messages/move.ts'
 import type { TribNode } from '../trib-node.ts'
 import { waitForPongs } from './open-pings.ts'
 
@@ -55,7 +56,7 @@ async function sendBehindThem({ importer, owner }: Importing, context: Waiting):
         const isOver =
           isRefused ||
           (await Promise.race([subscription.firstMessage.then(() => true), delay(AGAIN_MS, false, { ref: false })]))
-        return isOver ? undefined : `Node ${importer.name} does not hear from ${owner.name} on the cluster bus.`
+        return isOver ? undefined : moveMessages.silentOnBus(importer.name, owner.name)
       },
       LIMIT_MS,
     )

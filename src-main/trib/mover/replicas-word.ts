@@ -1,4 +1,5 @@
 import { infoOf } from '../import/live/info-of.ts'
+import { moveMessages } from '../messages/move.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 
@@ -58,9 +59,7 @@ export async function refuseSilentReplicas(node: TribNode): Promise<void> {
   const silent = await silentReplicas(node)
   if (silent.length === 0) return
   throw new TribRefusal('MOVE_FAILED', [
-    ...silent.map(
-      ({ name, silentS }) => `[ERR] Replica ${name} of node ${node.name} has not answered for ${silentS} s.`,
-    ),
-    `      ${node.name} changes the state of a slot only after all its replicas have heard of it. Restart or stop that replica, then continue.`,
+    ...silent.map(({ name, silentS }) => moveMessages.replicaSilent(name, node.name, silentS)),
+    moveMessages.waitsForReplicas(node.name),
   ])
 }

@@ -5,6 +5,7 @@ import type { Credentials } from '../../client/credentials.ts'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import { commandStatsOf } from '../command-calls.ts'
 import { slotsOf } from '../../shared/slots.ts'
+import { moveMessages } from '../messages/move.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { keySizes } from './key-sizes.ts'
@@ -37,10 +38,7 @@ export async function refuseOtherRoute(
   const words = reply.type === 'error' ? reply.message : replyBytes(reply)
   if (!/^(OK|IOERR)|Target instance/.test(words ?? '')) return
   if (before === undefined ? !/^(OK|IOERR)|BUSYKEY/.test(words!) : (await restoreStats(target)) !== before) return
-  throw new TribRefusal('MOVE_FAILED', [
-    `[ERR] ${source.name} does not reach ${target.name} at ${formatAddress(address)}. A copy of one key may have gone to another server.`,
-    `      Set cluster-announce-ip at ${target.name} to the address that the other nodes use.`,
-  ])
+  throw new TribRefusal('MOVE_FAILED', [moveMessages.wrongRoute(source.name, target.name, formatAddress(address))])
 }
 
 async function foreignKey(source: TribNode, target: TribNode): Promise<Bytes | undefined> {

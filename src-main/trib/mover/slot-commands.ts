@@ -4,6 +4,8 @@ import { inEachDatabase } from '../databases.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { serverFacts } from '../../client/server-facts.ts'
+import { moveMessages } from '../messages/move.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { isWithoutReplicas, refuseSilentReplicas } from './replicas-word.ts'
 
 /** A node that is busy with a long MIGRATE or RESTORE answers late, but it answers. */
@@ -58,9 +60,7 @@ export async function setEverySlot(node: TribNode, slots: readonly number[], sta
   const errors = await setSlots(node, slots, state)
   const at = errors.findIndex((error) => error !== undefined)
   if (at !== -1)
-    throw new TribRefusal('MOVE_FAILED', [
-      `[ERR] Node ${node.name} refused the change of slot ${slots[at]}: ${errors[at]}`,
-    ])
+    throw new TribRefusal('MOVE_FAILED', [moveMessages.slotChangeRefused(node.name, slots[at], errors[at])])
 }
 
 async function setSome(node: TribNode, slots: readonly number[], state: SlotState): Promise<(Bytes | undefined)[]> {
@@ -177,6 +177,10 @@ export function textOrRefuse(reply: RespValue, node: TribNode, command: string):
 
 export function commandFailed(node: TribNode, command: string, reply: RespValue): TribRefusal {
   return new TribRefusal('COMMAND_FAILED', [
-    `[ERR] Node ${node.name} replied to ${command}: ${reply.type === 'error' ? reply.message : `a reply of type ${reply.type}`}`,
+    tribMessages.replied(
+      node.name,
+      command,
+      reply.type === 'error' ? reply.message : tribMessages.replyOfType(reply.type),
+    ),
   ])
 }

@@ -8,6 +8,7 @@ import { type SlotRange, rangesOf } from '../../shared/slots.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { TribRefusal, type TribRefusalCode } from '../refusal.ts'
 import { serverFacts } from '../../client/server-facts.ts'
+import { moveMessages } from '../messages/move.ts'
 import type { TribNode } from '../trib-node.ts'
 import { cancelDeadExports } from './atomic/dead-exports.ts'
 import { BigKeyWatch, refuseBigKeys } from './big-keys.ts'
@@ -501,6 +502,6 @@ export class SlotMover {
   }
 
   private refusalOf(error: Bytes, node: TribNode, slot: number): TribRefusal {
-    return new TribRefusal('MOVE_FAILED', [`[ERR] Node ${node.name} refused the change of slot ${slot}: ${error}`])
+    return new TribRefusal('MOVE_FAILED', [moveMessages.slotChangeRefused(node.name, slot, error)])
   }
 }

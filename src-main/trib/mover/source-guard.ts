@@ -1,3 +1,4 @@
+import { moveMessages } from '../messages/move.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -40,10 +41,8 @@ export class SourceGuard {
     await waitFor(this.context, async () => {
       const { successor, isSuspected } = takeoverIn(await this.replicas.look(), this.sourceId)
       if (successor !== undefined)
-        throw new TribRefusal('MOVE_FAILED', [
-          `[ERR] Node ${this.source.name} was replaced by its replica ${successor.name} while it sent keys.`,
-        ])
-      return isSuspected ? `${this.source.name} was away, and a replica may be about to replace it.` : undefined
+        throw new TribRefusal('MOVE_FAILED', [moveMessages.sourceReplaced(this.source.name, successor.name)])
+      return isSuspected ? moveMessages.mayBeReplaced(this.source.name) : undefined
     })
     this.confirmedAtMs = performance.now()
   }

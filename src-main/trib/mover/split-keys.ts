@@ -1,4 +1,7 @@
 import type { Bytes } from '../../shared/bytes.ts'
+import type { Message } from '../../shared/message.ts'
+import { moveMessages } from '../messages/move.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { asRefusal } from '../trib-node.ts'
@@ -20,17 +23,16 @@ export interface SplitKeys {
   readonly folder: string
 }
 
-export function splitHeadline({ keys, holder, owner }: SplitKeys): string {
-  return `${keys.length} key(s) were split when their source was lost: one value had moved to ${holder}, and ${owner} served another without sending clients there.`
+export function splitHeadline({ keys, holder, owner }: SplitKeys): Message {
+  return moveMessages.keysSplit(keys.length, holder, owner)
 }
 
 /** Which keys, where both values are, and how to get the earlier one back. */
-export function splitDetails({ keys, owner, folder }: SplitKeys): string[] {
+export function splitDetails({ keys, owner, folder }: SplitKeys): Message[] {
   return [
     ...keys.slice(0, MAX_NAMED).map((key) => `      - ${keyText(key)}`),
-    ...(keys.length > MAX_NAMED ? [`      and ${keys.length - MAX_NAMED} more`] : []),
-    `      The cluster keeps the values of ${owner}. The earlier values are saved in ${folder}`,
-    `      To get one back, rename its key. Then, once the lost node is back or forgotten: slotscope trib restore ${owner} ${folder}`,
+    ...(keys.length > MAX_NAMED ? [moveMessages.moreSplitKeys(keys.length - MAX_NAMED)] : []),
+    moveMessages.splitValuesSaved(owner, folder),
   ]
 }
 
@@ -40,12 +42,12 @@ export function splitDetails({ keys, owner, folder }: SplitKeys): string[] {
  */
 export async function failAfterSplits(splits: readonly SplitKeys[], finish: () => Promise<void>): Promise<void> {
   if (splits.length === 0) return finish()
-  const lines = splits.flatMap((split) => [`[ERR] ${splitHeadline(split)}`, ...splitDetails(split)])
+  const lines = splits.flatMap((split) => [tribMessages.error(splitHeadline(split)), ...splitDetails(split)])
   try {
     await finish()
   } catch (error) {
     const refusal = asRefusal(error)
-    throw refusal instanceof TribRefusal ? new TribRefusal('MOVE_FAILED', [...refusal.lines, ...lines]) : refusal
+    throw refusal instanceof TribRefusal ? new TribRefusal('MOVE_FAILED', [...refusal.parts, ...lines]) : refusal
   }
   throw new TribRefusal('MOVE_FAILED', lines)
 }

@@ -1,11 +1,14 @@
+import { hasCode } from '../../shared/message.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { rangesOf } from '../../shared/slots.ts'
+import { moveMessages } from '../messages/move.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** After a stop, keys of open slots go on for this long, without the throttle. The rest of two seconds is for handing the slots over. */
 const GRACE_MS = 800
-const SAFE_POINT = 'Stopped at a safe point'
+const SAFE_POINTS = [moveMessages.stoppedSafely, tribMessages.stoppedBetweenSteps]
 
 const stops = new WeakMap<AbortSignal, { atMs: number }>()
 
@@ -21,7 +24,7 @@ export function isGraceOver(signal: AbortSignal | undefined): boolean {
 }
 
 export function stoppedAtSafePoint(): TribRefusal {
-  return new TribRefusal('CANCELLED', [`*** ${SAFE_POINT}: no slot is open.`])
+  return new TribRefusal('CANCELLED', [moveMessages.stoppedSafely])
 }
 
 export function isStop(error: unknown): error is TribRefusal {
@@ -38,17 +41,19 @@ export async function stoppedMove({ slots }: SlotMove, source: TribNode, target:
     .map(([first, last]) => (first === last ? first : `${first}-${last}`))
     .join(',')
   return new TribRefusal('CANCELLED', [
-    `*** Stopped with ${open.length} slot(s) still open from ${source.name} to ${target.name}: ${ranges}. Clients reach all their keys. Resume or roll back to close them.`,
+    moveMessages.stoppedWithOpenSlots(open.length, source.name, target.name, ranges),
   ])
 }
 
 /** The one to report when moves that ran side by side have all ended early. A safe point of one says nothing about the others. */
 export function gravestFailure(failures: readonly unknown[]): unknown {
-  const grave = failures.filter((failure) => !(isStop(failure) && failure.message.startsWith(SAFE_POINT)))
+  const grave = failures.filter(
+    (failure) => !(isStop(failure) && SAFE_POINTS.some((entry) => hasCode(failure.text, entry))),
+  )
   if (grave.length > 1 && grave.every(isStop))
     return new TribRefusal(
       'CANCELLED',
-      grave.flatMap(({ lines }) => lines),
+      grave.flatMap(({ parts }) => parts),
     )
   return grave.find((failure) => !isStop(failure)) ?? grave[0] ?? failures[0]
 }

@@ -1,4 +1,5 @@
 import type { Bytes } from '../../shared/bytes.ts'
+import { moveMessages } from '../messages/move.ts'
 import { tagOf } from '../slot-tag.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -14,11 +15,11 @@ export function isLastingRefusal(error: Bytes): boolean {
 /** @param error the target's reply */
 export function refuseTarget(target: Pick<TribNode, 'name'>, error: Bytes): TribRefusal {
   const hint = error.includes('OOM')
-    ? 'Its memory is full: raise maxmemory or free some memory, then continue.'
+    ? moveMessages.freeMemory
     : /payload|Bad data/.test(error)
-      ? 'It is older than the source and cannot read its keys: update it, or choose another target.'
-      : 'Fix that, then continue.'
-  return new TribRefusal('TARGET_REFUSES', [`[ERR] Node ${target.name} does not take keys: ${error}`, `      ${hint}`])
+      ? moveMessages.updateTarget
+      : moveMessages.fixAndContinue
+  return new TribRefusal('TARGET_REFUSES', [moveMessages.targetRefuses(target.name, error, hint)])
 }
 
 /**

@@ -4,6 +4,7 @@ import type { SlotMove } from '../plan/plan-primary.ts'
 import { slotsOf } from '../../shared/slots.ts'
 import type { TribNode } from '../trib-node.ts'
 import { serverFacts } from '../../client/server-facts.ts'
+import { moveMessages } from '../messages/move.ts'
 import { waitForOldPackets } from './old-packets.ts'
 import { LONG_TIMEOUT_MS, setEverySlot, setSlot } from './slot-commands.ts'
 
@@ -37,7 +38,7 @@ export async function turnRound(
     const heard = new Set(slotsOf(lines.find(({ nodeId }) => nodeId === targetId)?.slotRanges ?? []))
     return slots.every((slot) => heard.has(slot))
       ? undefined
-      : `${source.name} has not heard yet that ${target.name} serves ${slots.length} slot(s).`
+      : moveMessages.newOwnerUnknown(source.name, target.name, slots.length)
   })
   await waitForOldPackets({ importer: source, owner: target, ownerId: targetId }, context)
   await setEverySlot(source, slots, ['IMPORTING', targetId])

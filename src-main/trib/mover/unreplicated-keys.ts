@@ -1,6 +1,8 @@
 import { existsSync, rmSync } from 'node:fs'
 import type { Bytes } from '../../shared/bytes.ts'
+import type { Message } from '../../shared/message.ts'
 import { keepAside, unusedFolder } from '../backup/keep-aside.ts'
+import { moveMessages } from '../messages/move.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { shellLine } from '../shell-line.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -29,12 +31,10 @@ export class UnreplicatedKeys {
   }
 
   /** For the last lines of a failure; none if nothing is saved. */
-  get advice(): string[] {
+  get advice(): Message[] {
     return this.folder === undefined || !existsSync(this.folder)
       ? []
-      : [
-          `      Its last keys are saved. Once the nodes agree again, and a resume has closed any open slots: ${this.restoreLine('HOST:PORT', this.folder)}`,
-        ]
+      : [moveMessages.lastKeysSaved(this.restoreLine('HOST:PORT', this.folder))]
   }
 
   add(keys: () => Iterable<Bytes>): void {
@@ -60,7 +60,7 @@ export class UnreplicatedKeys {
     if (existsSync(folder))
       onEvent({
         kind: 'warning',
-        text: `No replica of ${this.target.name} has its last keys yet, so ${savedCount} of them are saved until one has. If a failover loses them: ${command}`,
+        text: moveMessages.unreplicatedSaved(this.target.name, savedCount, command),
       })
   }
 

@@ -1,5 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { ClusterNodeLine } from '../../client/replies/nodes.ts'
+import type { Message } from '../../shared/message.ts'
+import { moveMessages } from '../messages/move.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
@@ -35,11 +37,9 @@ export async function waitUntilReady(
   await waitFor(context, async () => rivalEpoch(await source.view(), await target.view(), ownWord), EPOCH_MS)
 }
 
-async function lackOfReplicas(target: TribNode): Promise<string | undefined> {
+async function lackOfReplicas(target: TribNode): Promise<Message | undefined> {
   const { neededCount = 0, goodCount = Infinity } = (await replicasToWrite(target)) ?? {}
-  return goodCount < neededCount
-    ? `${target.name} refuses writes until ${neededCount} of its replicas follow it (min-replicas-to-write).`
-    : undefined
+  return goodCount < neededCount ? moveMessages.needsReplicas(target.name, neededCount) : undefined
 }
 
 /**
@@ -68,15 +68,15 @@ export async function rivalEpoch(
   source: NodeView,
   target: NodeView,
   ownWord: (line: ClusterNodeLine) => Promise<ClusterNodeLine | undefined>,
-): Promise<string | undefined> {
+): Promise<Message | undefined> {
   const { nodeId, configEpoch } = source.myself
   if (BigInt(target.info.get('cluster_current_epoch') ?? 0) < BigInt(configEpoch))
-    return `Node ${target.myself.nodeId} has not heard of epoch ${configEpoch} of node ${nodeId} yet.`
+    return moveMessages.epochUnknown(target.myself.nodeId, configEpoch, nodeId)
   const isTwin = (line: ClusterNodeLine): boolean =>
     line.role === 'primary' && line.nodeId !== nodeId && line.configEpoch === configEpoch
   for (const line of [...source.lines, ...target.lines]) {
     if (isTwin(line) && isHeard(line) && isTwin((await ownWord(line)) ?? line))
-      return `Nodes ${nodeId} and ${line.nodeId} still have the same epoch, ${configEpoch}.`
+      return moveMessages.sameEpoch(nodeId, line.nodeId, configEpoch)
   }
   return undefined
 }

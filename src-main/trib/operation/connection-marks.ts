@@ -1,10 +1,10 @@
 import { replyBytes } from '../../resp/reply-value.ts'
+import type { Message } from '../../shared/message.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 
 const PREFIX = 'slotscope-trib:'
-const UNLOCKED_WARNING =
-  'This user may not run CLIENT LIST and CLIENT SETNAME, so trib cannot see operations on other machines. Two that move the same slots can lose keys.'
 
 /**
  * Names our connections after the operation, and looks for those of other operations. So an operation that runs on another machine is
@@ -13,7 +13,7 @@ const UNLOCKED_WARNING =
  * @returns a warning if none does
  * @throws TribRefusal LOCKED
  */
-export async function markConnections(nodes: readonly TribNode[], operationId: string): Promise<string | undefined> {
+export async function markConnections(nodes: readonly TribNode[], operationId: string): Promise<Message | undefined> {
   const areMarked = await Promise.all(nodes.map((node) => markConnection(node, operationId)))
   const lists = await Promise.all(nodes.map((node) => node.send(['CLIENT', 'LIST'])))
   const others = lists.flatMap((list, i) =>
@@ -23,11 +23,9 @@ export async function markConnections(nodes: readonly TribNode[], operationId: s
   if (found === undefined)
     return nodes.length === 0 || lists.some(({ type }, i) => type !== 'error' && areMarked[i])
       ? undefined
-      : UNLOCKED_WARNING
+      : tribMessages.unlocked
   await Promise.all(nodes.map(unmarkConnection))
-  throw new TribRefusal('LOCKED', [
-    `[ERR] Operation ${found.other} is changing this cluster: it has a connection at node ${found.node.name}. Wait for it to end, or stop it first.`,
-  ])
+  throw new TribRefusal('LOCKED', [tribMessages.lockedElsewhere(found.other, found.node.name)])
 }
 
 /** Names a connection after the operation. @returns false if the server refuses that (ACL) */

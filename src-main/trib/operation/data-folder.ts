@@ -1,6 +1,8 @@
 import { accessSync, constants, mkdirSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
+import { errorText } from '../../shared/error.ts'
+import type { Message } from '../../shared/message.ts'
 import { appDataFolder, type Surroundings } from '../../shared/system/app-data.ts'
 
 /** Where journals and locks are kept. */
@@ -29,11 +31,11 @@ export function makePrivateFolder(path: string): string {
 }
 
 /** Creates the folder if need be. @returns undefined if files can be created in it */
-export function whyNotWritable(path: string): string | undefined {
+export function whyNotWritable(path: string): Message | undefined {
   try {
     accessSync(makePrivateFolder(path), constants.W_OK)
     return undefined
   } catch (error) {
-    return error instanceof Error ? error.message : String(error)
+    return errorText(error)
   }
 }

@@ -2,11 +2,14 @@ import { dropLeftCopies } from '../mover/copies.ts'
 import type { SplitKeys } from '../mover/split-keys.ts'
 import type { Step } from '../plan/step.ts'
 import { normalRanges, rangesOf } from '../../shared/slots.ts'
+import { tribMessages } from '../messages/trib.ts'
+import { verifyMessages } from '../messages/verify.ts'
 import { TribRefusal } from '../refusal.ts'
 import { endStep, lackOfStep, performStep, settleStep, undoStep } from '../steps/step-specs.ts'
 import { asRefusal } from '../trib-node.ts'
 import { foreseeMoves } from './foresee-moves.ts'
 import type { JournalRecord, JournalState } from './journal-record.ts'
+import { failedRecord } from './journal.ts'
 import { runInLanes, type NumberedMove } from './move-lanes.ts'
 import type { OperationContext, StepContext } from './operation-context.ts'
 import { presentPrimary } from './present-primary.ts'
@@ -123,8 +126,7 @@ export class Executor {
   }
 
   private async perform(index: number): Promise<void> {
-    if (this.context.signal?.aborted === true)
-      throw new TribRefusal('CANCELLED', ['*** Stopped at a safe point, between two steps.'])
+    if (this.context.signal?.aborted === true) throw new TribRefusal('CANCELLED', [tribMessages.stoppedBetweenSteps])
     this.journal.append({ record: 'begin', step: index })
     this.tell('step-begun', index)
     await this.failing(index, () => performStep(this.steps[index]!, this.stepContext(index)))
@@ -136,7 +138,7 @@ export class Executor {
     for (const [index, step] of this.steps.entries()) {
       if (!isLastWord(this.steps, index)) continue
       const lack = await lackOfStep(step, this.stepContext(index))
-      if (lack !== undefined) throw new TribRefusal('MOVE_FAILED', [`[ERR] Verification failed: ${lack}`])
+      if (lack !== undefined) throw new TribRefusal('MOVE_FAILED', [verifyMessages.failed(lack)])
     }
   }
 
@@ -145,11 +147,7 @@ export class Executor {
       return await act()
     } catch (error) {
       const refusal = asRefusal(error)
-      this.journal.append({
-        record: 'failed',
-        step: index,
-        message: refusal instanceof Error ? refusal.message : String(refusal),
-      })
+      this.journal.append(failedRecord(index, refusal))
       throw refusal
     }
   }

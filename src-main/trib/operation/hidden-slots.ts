@@ -8,6 +8,9 @@ import { countHiddenKeys } from '../preflight/hidden-keys.ts'
 import { TribRefusal } from '../refusal.ts'
 import { runningImports } from '../running-imports.ts'
 import { serverFacts } from '../../client/server-facts.ts'
+import type { Message } from '../../shared/message.ts'
+import { repairMessages } from '../messages/repair.ts'
+import { tribMessages } from '../messages/trib.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** A transaction of this many slots holds a server up for about a millisecond. */
@@ -40,8 +43,8 @@ async function hasActiveMigration(node: TribNode): Promise<boolean> {
   return Number((await node.view()).info.get('cluster_slot_migration_active_tasks') ?? 0) > 0
 }
 
-export function uncountedWords({ name }: TribNode): string {
-  return `Stray keys at ${name} cannot be counted until its atomic migration has ended.`
+export function uncountedWords({ name }: TribNode): Message {
+  return repairMessages.straysUncounted(name)
 }
 
 export function hiddenKeyFindings(hiding: readonly HidingNode[]): Finding[] {
@@ -50,7 +53,7 @@ export function hiddenKeyFindings(hiding: readonly HidingNode[]): Finding[] {
     .map(({ node, hiddenCount }) => ({
       code: 'MULTIPLE_OWNERS',
       level: 'warning',
-      sentence: `Node ${node.name} has ${hiddenCount} key(s) of slots that it does not serve.`,
+      sentence: repairMessages.strayKeys(node.name, hiddenCount),
       details: [
         'No client finds them, and the node deletes them when it restarts. It does not say which slots they are of; slotscope trib fix finds out.',
       ],
@@ -103,9 +106,6 @@ async function opensSlotsInTransactions(node: TribNode): Promise<boolean> {
 }
 
 function cannotLook({ node, hiddenCount, isMigrating }: HidingNode): TribRefusal {
-  if (isMigrating) return new TribRefusal('NEEDS_FIX', [`[ERR] ${uncountedWords(node)}`])
-  return new TribRefusal('NEEDS_FIX', [
-    `[ERR] Node ${node.name} has ${hiddenCount} key(s) of slots that it does not serve, and does not say of which.`,
-    '      No repair is safe without knowing that. Finding out takes CLUSTER SETSLOT in a transaction: run fix as a user who may run MULTI and EXEC.',
-  ])
+  if (isMigrating) return new TribRefusal('NEEDS_FIX', [tribMessages.error(uncountedWords(node))])
+  return new TribRefusal('NEEDS_FIX', [repairMessages.straySlotsUnknown(node.name, hiddenCount)])
 }

@@ -1,3 +1,4 @@
+import { type CodedMessage, type Message, isCoded } from '../../shared/message.ts'
 import type { Verified } from '../event.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import type { SlotRange } from '../../shared/slots.ts'
@@ -32,7 +33,7 @@ export type JournalRecord =
   | { readonly record: 'resumed'; readonly pid: number; readonly at: string }
   | { readonly record: 'rolling-back'; readonly pid: number; readonly at: string }
   | { readonly record: 'undone'; readonly step: number }
-  | { readonly record: 'failed'; readonly step: number; readonly message: string }
+  | ({ readonly record: 'failed'; readonly step: number } & Failure)
   /** `at` is ISO 8601; earlier releases did not write it. */
   | {
       readonly record: 'end'
@@ -40,6 +41,14 @@ export type JournalRecord =
       readonly at?: string
       readonly verified?: Verified
     }
+
+/** Why a step did not end. Only `message` is in every journal. */
+interface Failure {
+  readonly message: string
+  readonly text?: CodedMessage
+  /** The user asked for the stop. */
+  readonly isStopped?: boolean
+}
 
 /** Which node gets copies, and in which of its runs their owner was at the time (`run_id`, if it tells). */
 export interface CopiesMark {
@@ -81,7 +90,8 @@ export interface JournalState {
   /** ISO 8601; undefined if it has not ended, or an earlier release ended it. */
   readonly endedAt: string | undefined
   /** Why it stopped last. */
-  readonly failure: string | undefined
+  readonly failure: Message | undefined
+  readonly isStopped: boolean
   /** Undefined if it has not ended, touched no key, or was ended by an earlier release. */
   readonly verified?: Verified | undefined
 }
@@ -99,7 +109,7 @@ export function readJournalText(text: string): JournalState | undefined {
   let isRollingBack = false
   let outcome: JournalState['outcome']
   let endedAt: string | undefined
-  let failure: string | undefined
+  let failure: Failure | undefined
   let verified: Verified | undefined
   for (const line of lines.slice(1)) {
     const record = parse<JournalRecord>(line)
@@ -116,7 +126,7 @@ export function readJournalText(text: string): JournalState | undefined {
         done.add(record.step)
         break
       case 'failed':
-        failure = record.message
+        failure = record
         break
       case 'resumed':
         failure = undefined
@@ -144,7 +154,14 @@ export function readJournalText(text: string): JournalState | undefined {
         break
     }
   }
-  return { header, begun, done, undone, slots, copies, isRollingBack, outcome, endedAt, failure, verified }
+  return { header, begun, done, undone, slots, copies, isRollingBack, outcome, endedAt, ...causeOf(failure), verified }
+}
+
+function causeOf(failure: Failure | undefined): Pick<JournalState, 'failure' | 'isStopped'> {
+  return {
+    failure: isCoded(failure?.text) ? failure.text : failure?.message,
+    isStopped: failure?.isStopped ?? failure?.message.startsWith('Stopped ') ?? false,
+  }
 }
 
 function copiedSlots(nodeId: string, record: Extract<JournalRecord, { record: 'slots' }>): CopiedSlots {

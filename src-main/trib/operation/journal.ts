@@ -1,7 +1,10 @@
 import { closeSync, fdatasyncSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
+import { errorText } from '../../shared/error.ts'
+import { isCoded, plainMessage, english } from '../../shared/message.ts'
 import { syncFolder } from '../../shared/system/sync-folder.ts'
+import { tribMessages } from '../messages/trib.ts'
 import type { OperationKind, OperationPlan } from '../plan/operation-plan.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -73,8 +76,7 @@ export class Journal {
 /** @throws TribRefusal NO_JOURNAL */
 export function findJournal(folder: string, operationId: string): JournalState {
   const state = readJournal(journalPath(folder, operationId))
-  if (state === undefined)
-    throw new TribRefusal('NO_JOURNAL', [`[ERR] There is no journal of an operation ${operationId} in ${folder}`])
+  if (state === undefined) throw new TribRefusal('NO_JOURNAL', [tribMessages.noJournal(operationId, folder)])
   return state
 }
 
@@ -125,7 +127,7 @@ function readJournal(path: string): JournalState | undefined {
 }
 
 function journalPath(folder: string, operationId: string): string {
-  if (!/^[\w-]+$/.test(operationId)) throw new TribRefusal('NO_JOURNAL', [`[ERR] '${operationId}' is no operation id`])
+  if (!/^[\w-]+$/.test(operationId)) throw new TribRefusal('NO_JOURNAL', [tribMessages.badOperationId(operationId)])
   return join(folder, `${operationId}.jsonl`)
 }
 
@@ -133,4 +135,16 @@ function journalPath(folder: string, operationId: string): string {
 export function newOperationId(kind: OperationKind): string {
   const stamp = new Date().toISOString().replace(/[-:]/g, '').replace('T', '-').slice(0, 15)
   return `${kind}-${stamp}-${randomBytes(2).toString('hex')}`
+}
+
+export function failedRecord(step: number, failure: unknown): JournalRecord {
+  const text = errorText(failure)
+  const isStopped = failure instanceof TribRefusal && failure.code === 'CANCELLED'
+  return {
+    record: 'failed',
+    step,
+    message: english(text),
+    ...(isCoded(text) && { text: plainMessage(text) }),
+    isStopped,
+  }
 }

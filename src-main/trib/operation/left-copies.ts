@@ -2,6 +2,7 @@ import type { ClusterView, LoadedNode } from '../cluster-view.ts'
 import { hasBeenReplica } from '../mover/copies.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { slotsOf } from '../../shared/slots.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { JournalPlace } from './data-folder.ts'
 import { listAllJournals } from './journal.ts'
@@ -47,10 +48,7 @@ export async function refuseMovingOntoCopies(
       .find((one) => moving.has(one))
     if (slot === undefined) continue
     const { operationId } = journal.header
-    throw new TribRefusal('NEEDS_FIX', [
-      `[ERR] Operation ${operationId} is unfinished, and may have left old copies of keys of slot ${slot}.`,
-      '      Resume it, roll it back, or run slotscope trib fix first.',
-    ])
+    throw new TribRefusal('NEEDS_FIX', [tribMessages.copiesLeft(operationId, slot)])
   }
 }
 

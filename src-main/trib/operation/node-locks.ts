@@ -2,6 +2,7 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { ownMark, type ProcessMark } from '../../shared/system/living-process.ts'
 import { livingHolder, takeLockFile } from '../../shared/system/lock-file.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { TribRefusal } from '../refusal.ts'
 import { whyNotWritable } from './data-folder.ts'
 
@@ -24,11 +25,7 @@ export function lockNodes(
 ): () => void {
   const locks = join(folder, 'locks')
   const why = whyNotWritable(locks)
-  if (why !== undefined)
-    throw new TribRefusal('BAD_ARGUMENT', [
-      `[ERR] The journal cannot be kept in ${folder}: ${why}`,
-      '      Name another folder with --journal-dir, or set SLOTSCOPE_HOME.',
-    ])
+  if (why !== undefined) throw new TribRefusal('BAD_ARGUMENT', [tribMessages.journalNotWritable(folder, why)])
   const held: string[] = []
   const free = (): void => {
     for (const path of held) rmSync(path, { force: true })
@@ -54,7 +51,5 @@ export function isUnderWay(folder: string, operationId: string, nodeIds: readonl
 }
 
 function lockedBy({ pid, operationId }: Holder): TribRefusal {
-  return new TribRefusal('LOCKED', [
-    `[ERR] Operation ${operationId} (process ${pid} on this machine) is changing this cluster. Wait for it to end, or stop it first.`,
-  ])
+  return new TribRefusal('LOCKED', [tribMessages.lockedHere(operationId, pid)])
 }

@@ -6,6 +6,7 @@ import { markConnection } from './connection-marks.ts'
 import { PresentAddresses } from './present-address.ts'
 import { asRefusal, TribNode, type SentListener } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
+import { tribMessages } from '../messages/trib.ts'
 
 /** The nodes of an operation by id. Connects when a node is first needed, and again after the connection was lost, also at another address. */
 export class NodePool {
@@ -69,7 +70,7 @@ export class NodePool {
 
   planOf(nodeId: string): PlannedNode {
     const node = this.planned.get(nodeId)
-    if (node === undefined) throw new TribRefusal('UNKNOWN_NODE', [`[ERR] No such node ID ${nodeId}`])
+    if (node === undefined) throw new TribRefusal('UNKNOWN_NODE', [tribMessages.noSuchNode(nodeId)])
     return node
   }
 
@@ -112,7 +113,6 @@ async function refuseOtherNode(node: TribNode, nodeId: string): Promise<void> {
   if (!isStandalone && (reply.type !== 'bulk' || reply.bytes === nodeId || (await node.view()).lines.length === 1))
     return
   throw new TribRefusal('UNREACHABLE', [
-    `[ERR] Node ${nodeId} is no longer at ${node.name}, where ${reply.type === 'bulk' ? reply.bytes : 'a server without cluster mode'} answers now.`,
-    '      Plan again. slotscope trib fix closes slots that were left open.',
+    tribMessages.nodeReplaced(nodeId, node.name, reply.type === 'bulk' ? reply.bytes : tribMessages.plainServer),
   ])
 }

@@ -7,6 +7,7 @@ import type { SlotMove } from '../plan/plan-primary.ts'
 import type { Step } from '../plan/step.ts'
 import type { TribRefusal } from '../refusal.ts'
 import type { NodeAccess } from '../../client/target.ts'
+import type { Message } from '../../shared/message.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { Expectation } from '../verify/expectation.ts'
 import type { CopiedSlots, CopiesMark, JournalState } from './journal-record.ts'
@@ -33,15 +34,15 @@ export interface OperationVerification extends MoveVerification {
   /** Call it when they have been sent. @returns false if they could not be fully verified @throws TribRefusal KEYS_MISSING */
   checkArrivals(): Promise<boolean>
   /** For keys that had arrived, and are gone. Warns if they may have expired or been deleted. @throws TribRefusal KEYS_MISSING otherwise */
-  refuseAbsent(text: string): void
+  refuseAbsent(text: Message): void
   /** Call it before and after work with a server outside the cluster. What that evicts meanwhile is reported. */
   watchServer(server: TribNode): Promise<void>
   /** @throws TribRefusal KEYS_MISSING if a node has evicted keys, and may not */
   refuseEvictions(): Promise<void>
   /** Warns, and keeps the operation from ending with `[OK]`. */
-  doubt(text: string): void
+  doubt(text: Message): void
   /** The same, and a resume or rollback repeats it. */
-  doubtForGood(text: string): void
+  doubtForGood(text: Message): void
   /** Call it after the last step. @throws TribRefusal KEYS_MISSING */
   finish(): Promise<Verified>
 }
@@ -71,7 +72,7 @@ export interface OperationContext {
   /** Undefined for operations that touch no key, or have no journal. */
   readonly verification?: OperationVerification | undefined
   /** By slot: why the preflight does not let it move as a whole. */
-  readonly keyByKey?: ReadonlyMap<number, string> | undefined
+  readonly keyByKey?: ReadonlyMap<number, Message> | undefined
   /** For an import that is resumed or rolled back: the imports and restores since then. */
   readonly laterImports?: readonly JournalState[] | undefined
   /** For a new live import: earlier ones from the same server, whose copies it does not know. */
@@ -93,7 +94,7 @@ export interface StepContext extends OperationContext {
 export interface StepSpec<S extends Step> {
   perform(step: S, context: StepContext): Promise<void>
   /** What is still missing although the step was performed; undefined if nothing is. */
-  lack?(step: S, context: StepContext): Promise<string | undefined>
+  lack?(step: S, context: StepContext): Promise<Message | undefined>
   /**
    * Finishes what the step left half done, before it is undone together with its neighbours.
    * @returns false if nothing was half done

@@ -1,5 +1,8 @@
 import { appendFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { errorText } from '../../shared/error.ts'
+import type { Message } from '../../shared/message.ts'
+import { tribMessages } from '../messages/trib.ts'
 import type { SentCommands } from '../trib-node.ts'
 import { makePrivateFolder } from './data-folder.ts'
 import { SentSummary } from './sent-summary.ts'
@@ -15,13 +18,13 @@ const MAX_CHARS = 4_000_000
 export class OperationLog {
   private readonly path: string
   private readonly summary = new SentSummary()
-  private readonly onFailure: (text: string) => void
+  private readonly onFailure: (text: Message) => void
   private timer: NodeJS.Timeout | undefined
   private charCount = 0
   private isFull = false
 
   /** @param onFailure is told once if the log can't be written; the operation goes on without it */
-  constructor(journalFolder: string, operationId: string, onFailure: (text: string) => void) {
+  constructor(journalFolder: string, operationId: string, onFailure: (text: Message) => void) {
     this.path = pathOf(journalFolder, operationId)
     this.onFailure = onFailure
   }
@@ -58,9 +61,7 @@ export class OperationLog {
       })
     } catch (error) {
       this.isFull = true
-      this.onFailure(
-        `The log of this operation cannot be written: ${error instanceof Error ? error.message : String(error)}`,
-      )
+      this.onFailure(tribMessages.logNotWritable(errorText(error)))
     }
   }
 }

@@ -1,3 +1,4 @@
+import { tribMessages } from '../messages/trib.ts'
 import type { OperationContext } from './operation-context.ts'
 import { waitFor } from './wait-joined.ts'
 
@@ -58,9 +59,7 @@ async function successor(
       const answered = views.flatMap((view) => (view.status === 'fulfilled' ? [view.value.myself] : []))
       if (answered.length === 0) throw failure
       found = answered.find(({ role }) => role === 'primary')?.nodeId
-      return found === undefined
-        ? `${context.nodes.nameOf(nodeId)} does not answer, and no replica has taken its place yet.`
-        : undefined
+      return found === undefined ? tribMessages.noSuccessorYet(context.nodes.nameOf(nodeId)) : undefined
     },
     context.takeoverMs,
   )

@@ -18,6 +18,9 @@ import { renewIds, renewIdsOfNewcomers } from '../steps/reset.ts'
 import { linesOf } from '../transcript/lines.ts'
 import { asRefusal } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
+import { errorText } from '../../shared/error.ts'
+import { english } from '../../shared/message.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { reachable } from '../verify/holders.ts'
 import { lossInMovedSlots } from '../verify/moved-earlier.ts'
 import { verifying } from '../verify/verification.ts'
@@ -25,7 +28,7 @@ import { ArrivingKeys } from './arriving-keys.ts'
 import { markConnections } from './connection-marks.ts'
 import { Executor } from './executor.ts'
 import type { JournalPlace } from './data-folder.ts'
-import { findJournal, folderOfJournal, Journal, listAllJournals, newOperationId } from './journal.ts'
+import { findJournal, folderOfJournal, Journal, listAllJournals, newOperationId, failedRecord } from './journal.ts'
 import type { JournalState } from './journal-record.ts'
 import { NodePool } from './node-pool.ts'
 import { lockNodes } from './node-locks.ts'
@@ -250,7 +253,7 @@ async function noting<T>(folder: string, operationId: string, check: () => Promi
   } catch (error) {
     const refusal = asRefusal(error)
     const { journal } = Journal.reopen(folder, operationId)
-    journal.append({ record: 'failed', step: 0, message: refusal instanceof Error ? refusal.message : String(refusal) })
+    journal.append(failedRecord(0, refusal))
     journal.close()
     throw withAdvice(refusal, journal)
   }
@@ -274,9 +277,7 @@ async function refuseHalfUndone(
 }
 
 function beingRolledBack(operationId: string): TribRefusal {
-  return new TribRefusal('BAD_PLAN', [
-    `[ERR] Operation ${operationId} is being rolled back: slotscope trib rollback ${operationId}`,
-  ])
+  return new TribRefusal('BAD_PLAN', [tribMessages.beingRolledBack(operationId)])
 }
 
 /** Checked again once the nodes are locked, because another process may have ended the operation meanwhile. */
@@ -296,9 +297,7 @@ function unfinished(operationId: string, folder: string): JournalState {
   const state = findJournal(folder, operationId)
   const { outcome } = state
   if (outcome !== undefined)
-    throw new TribRefusal('NO_JOURNAL', [
-      `[ERR] Operation ${operationId} has ended: it was ${outcome === 'done' ? 'carried out' : 'rolled back'}.`,
-    ])
+    throw new TribRefusal('NO_JOURNAL', [tribMessages.alreadyEnded(operationId, outcome === 'done')])
   return state
 }
 
@@ -360,7 +359,7 @@ async function withCluster(
     await closeAtReplicas(context)
   } catch (error) {
     const refusal = asRefusal(error)
-    log.note(refusal instanceof Error ? refusal.message : String(refusal))
+    log.note(english(errorText(refusal)))
     throw refusal
   } finally {
     arriving.stop()
@@ -389,7 +388,7 @@ async function markPrimaries(
 function logEvent(log: OperationLog, event: TribEvent, nodes: NodePool): void {
   if (event.kind === 'step-begun')
     log.note(
-      `Step ${event.index + 1} of ${event.stepCount}: ${stepWords(event.step, (nodeId) => nodes.nameOf(nodeId))}`,
+      `Step ${event.index + 1} of ${event.stepCount}: ${english(stepWords(event.step, (nodeId) => nodes.nameOf(nodeId)))}`,
     )
   else if (event.kind === 'step-undone' || event.kind === 'warning' || event.kind === 'verified')
     for (const line of linesOf(event)) log.note(line)
@@ -399,13 +398,5 @@ function logEvent(log: OperationLog, event: TribEvent, nodes: NodePool): void {
 function withAdvice(error: unknown, { operationId }: Journal): unknown {
   const refusal = asRefusal(error)
   if (!(refusal instanceof TribRefusal)) return refusal
-  return new TribRefusal(
-    refusal.code,
-    [
-      ...refusal.lines,
-      `      To continue: slotscope trib resume ${operationId}`,
-      `      To undo:     slotscope trib rollback ${operationId}`,
-    ],
-    operationId,
-  )
+  return new TribRefusal(refusal.code, [...refusal.parts, tribMessages.howToGoOn(operationId)], operationId)
 }

@@ -1,5 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
+import { english, type Message } from '../../shared/message.ts'
 import { slotSignature } from '../agreement.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { setSlots } from '../mover/slot-commands.ts'
 import type { NodeView } from '../trib-node.ts'
 import type { OperationContext } from './operation-context.ts'
@@ -24,7 +26,7 @@ type Settling = Pick<OperationContext, 'nodes' | 'onEvent' | 'signal'>
  */
 export function settleEpochs(context: Settling): Promise<void> {
   const { nodes } = context
-  return wait(context, 'know the same epoch', async () => isOne((await viewsOf(nodes, nodes.primaryIds)).map(epochOf)))
+  return wait(context, tribMessages.sameEpoch, async () => isOne((await viewsOf(nodes, nodes.primaryIds)).map(epochOf)))
 }
 
 /**
@@ -36,7 +38,7 @@ export function settle(context: Settling): Promise<void> {
   const { nodes, signal } = context
   const endsAtMs = performance.now() + STOPPING_MS
   const all = nodes.members.map(({ nodeId }) => nodeId)
-  return wait({ ...context, signal: undefined }, 'agree on the slots', async () => {
+  return wait({ ...context, signal: undefined }, tribMessages.sameSlots, async () => {
     if (signal?.aborted === true && performance.now() > endsAtMs) return true
     const views = await viewsOf(nodes, all)
     return (
@@ -76,7 +78,7 @@ function openSlotsOf({ importing, migrating }: NodeView['myself']): number[] {
 
 async function wait(
   { onEvent, signal }: Pick<Settling, 'onEvent' | 'signal'>,
-  what: string,
+  what: Message,
   holds: () => Promise<boolean>,
 ): Promise<void> {
   const startedAt = performance.now()
@@ -86,11 +88,11 @@ async function wait(
     if (elapsedMs > SETTLE_MS)
       return onEvent({
         kind: 'warning',
-        text: `After ${SETTLE_MS / 1000} s the nodes do not ${what} yet. See: slotscope trib check`,
+        text: tribMessages.notSettled(SETTLE_MS / 1000, what),
       })
     if (elapsedMs > SAY_AFTER_MS && !isSaid) {
       isSaid = true
-      onEvent({ kind: 'settling', text: `The nodes do not ${what} yet.`, elapsedMs })
+      onEvent({ kind: 'settling', text: `The nodes do not ${english(what)} yet.`, elapsedMs })
     }
     await delay(POLL_MS)
   }

@@ -3,6 +3,7 @@ import { replyBytes, replyItems } from '../../resp/reply-value.ts'
 import { fieldMap } from '../../client/commands/key-spec.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import { countsBySlot, sampleNames } from '../key-sample.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { keySizes } from '../mover/key-sizes.ts'
 import { countKeys, LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import type { PlanPrimary } from '../plan/plan-primary.ts'
@@ -43,10 +44,7 @@ async function loadsOfNode(
 ): Promise<[slot: number, load: number][]> {
   const stats = measure === 'keys' ? undefined : await slotStats(node, measure)
   if (stats !== undefined) return slots.map((slot) => [slot, stats.get(slot) ?? 0])
-  if (measure === 'cpu')
-    throw new TribRefusal('COMMAND_FAILED', [
-      `[ERR] Node ${node.name} does not measure processor time by slot (CLUSTER SLOT-STATS, cluster-slot-stats-enabled).`,
-    ])
+  if (measure === 'cpu') throw new TribRefusal('COMMAND_FAILED', [tribMessages.noSlotStats(node.name)])
   const counts = await countKeys(node, slots)
   return measure === 'memory' ? measuredBytes(node, slots, counts) : slots.map((slot, i) => [slot, counts[i]!])
 }

@@ -1,4 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
+import type { Message } from '../../shared/message.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { OperationContext } from './operation-context.ts'
 
@@ -11,7 +13,7 @@ export const JOIN_TIMEOUT_MS = 60_000
  */
 export async function waitFor(
   context: Pick<OperationContext, 'onEvent' | 'signal'>,
-  lackOf: () => Promise<string | undefined>,
+  lackOf: () => Promise<Message | undefined>,
   timeoutMs = JOIN_TIMEOUT_MS,
   pollMs = POLL_MS,
 ): Promise<void> {
@@ -21,10 +23,9 @@ export async function waitFor(
     const lack = await lackOf()
     if (lack === undefined) return
     const now = performance.now()
-    if (context.signal?.aborted === true)
-      throw new TribRefusal('CANCELLED', ['*** Stopped while waiting.', `      ${lack}`])
+    if (context.signal?.aborted === true) throw new TribRefusal('CANCELLED', [tribMessages.stoppedWaiting(lack)])
     if (now - startedAt > timeoutMs)
-      throw new TribRefusal('JOIN_TIMEOUT', [`[ERR] Gave up after ${Math.round(timeoutMs / 1000)} s.`, `      ${lack}`])
+      throw new TribRefusal('JOIN_TIMEOUT', [tribMessages.gaveUp(Math.round(timeoutMs / 1000), lack)])
     if (now - saidAt > 3000) {
       saidAt = now
       context.onEvent({ kind: 'waiting', text: lack, elapsedMs: Math.round(now - startedAt) })

@@ -1,11 +1,12 @@
 import { formatAddress } from '../../shared/address.ts'
-import { plural } from '../../shared/plural.ts'
+import type { Message } from '../../shared/message.ts'
 import { countSlots } from '../../shared/slots.ts'
+import { stepMessages } from '../messages/step.ts'
 import type { OperationPlan } from './operation-plan.ts'
 import type { Step } from './step.ts'
 
 /** The steps of a plan in words, with the addresses that its nodes had. */
-export function wordsOfPlan({ nodes, steps }: Pick<OperationPlan, 'nodes' | 'steps'>): string[] {
+export function wordsOfPlan({ nodes, steps }: Pick<OperationPlan, 'nodes' | 'steps'>): Message[] {
   const names = new Map(nodes.map((node) => [node.nodeId, formatAddress(node)]))
   return steps.map((step) => stepWords(step, (nodeId) => names.get(nodeId) ?? nodeId))
 }
@@ -14,55 +15,55 @@ export function wordsOfPlan({ nodes, steps }: Pick<OperationPlan, 'nodes' | 'ste
  * Describes a step in a few plain words.
  * @param nameOf the name to show for a node id
  */
-export function stepWords(step: Step, nameOf: (nodeId: string) => string): string {
+export function stepWords(step: Step, nameOf: (nodeId: string) => string): Message {
   switch (step.do) {
     case 'move-slots':
-      return `move ${plural(countSlots(step.ranges), 'slot')} from ${nameOf(step.sourceId)} to ${nameOf(step.targetId)}`
+      return stepMessages.moveSlots(countSlots(step.ranges), nameOf(step.sourceId), nameOf(step.targetId))
     case 'gather-keys':
-      return `bring the keys of slot ${step.slot} from ${nameOf(step.sourceId)} to ${nameOf(step.targetId)}`
+      return stepMessages.bringKeys(step.slot, nameOf(step.sourceId), nameOf(step.targetId))
     case 'settle-key':
-      return `keep the value that ${nameOf(step.keeps === 'owner' ? step.ownerId : step.holderId)} has of a key`
+      return stepMessages.keepValue(nameOf(step.keeps === 'owner' ? step.ownerId : step.holderId))
     case 'add-slots':
-      return `give ${plural(countSlots(step.ranges), 'slot')} to ${nameOf(step.nodeId)}`
+      return stepMessages.giveSlots(countSlots(step.ranges), nameOf(step.nodeId))
     case 'set-owner':
-      return `make ${nameOf(step.nodeId)} the owner of ${plural(countSlots(step.ranges), 'slot')}`
+      return stepMessages.makeOwner(nameOf(step.nodeId), countSlots(step.ranges))
     case 'tell-owner':
-      return `tell ${nameOf(step.nodeId)} that ${nameOf(step.ownerId)} owns ${plural(countSlots(step.ranges), 'slot')}`
+      return stepMessages.tellOwner(nameOf(step.nodeId), nameOf(step.ownerId), countSlots(step.ranges))
     case 'open-slot':
-      return `open slot ${step.slot} at ${nameOf(step.nodeId)} (${step.state})`
+      return stepMessages.openSlot(step.slot, nameOf(step.nodeId), step.state)
     case 'close-slot':
-      return `close slot ${step.slot} at ${nameOf(step.nodeId)}`
+      return stepMessages.closeSlot(step.slot, nameOf(step.nodeId))
     case 'set-epoch':
-      return `give ${step.epochs.length} nodes their first configEpoch`
+      return stepMessages.setEpochs(step.epochs.length)
     case 'fresh-nodes':
-      return `check that ${step.nodeIds.length} nodes are empty`
+      return stepMessages.checkEmpty(step.nodeIds.length)
     case 'meet':
-      return `introduce ${(step.newcomerIds ?? step.nodeIds).map(nameOf).join(', ')}`
+      return stepMessages.meet((step.newcomerIds ?? step.nodeIds).map(nameOf).join(', '))
     case 'joined':
-      return `wait until ${step.nodeIds.length} nodes know each other`
+      return stepMessages.waitUntilMet(step.nodeIds.length)
     case 'agreed':
-      return `wait until ${step.nodes.length} nodes agree`
+      return stepMessages.waitUntilAgreed(step.nodes.length)
     case 'replicate':
-      return `make ${nameOf(step.nodeId)} a replica of ${nameOf(step.primaryId)}`
+      return stepMessages.replicate(nameOf(step.nodeId), nameOf(step.primaryId))
     case 'forget':
-      return `make all nodes forget ${nameOf(step.nodeId)}`
+      return stepMessages.forget(nameOf(step.nodeId))
     case 'reset':
-      return `reset ${nameOf(step.nodeId)}`
+      return stepMessages.reset(nameOf(step.nodeId))
     case 'shutdown':
-      return `shut ${nameOf(step.nodeId)} down`
+      return stepMessages.shutDown(nameOf(step.nodeId))
     case 'copy-functions':
-      return `copy functions from ${nameOf(step.sourceId)} to ${nameOf(step.targetId)}`
+      return stepMessages.copyFunctions(nameOf(step.sourceId), nameOf(step.targetId))
     case 'node-timeout':
-      return `set the node timeout of ${step.previous.length} nodes to ${step.timeoutMs} ms`
+      return stepMessages.setTimeout(step.previous.length, step.timeoutMs)
     case 'import-keys':
-      return `import the keys of ${formatAddress(step)}`
+      return stepMessages.importKeys(formatAddress(step))
     case 'import-live':
-      return `import the keys of ${formatAddress(step.source)}`
+      return stepMessages.importKeys(formatAddress(step.source))
     case 'restore-keys':
-      return `restore the keys in ${step.folder}`
+      return stepMessages.restoreKeys(step.folder)
     case 'failover':
-      return `fail over from ${nameOf(step.primaryId)} to ${nameOf(step.nodeId)}${step.mode === 'plain' ? '' : ` (${step.mode})`}`
+      return stepMessages.failOver(nameOf(step.primaryId), nameOf(step.nodeId), step.mode === 'plain', step.mode)
     case 'restart':
-      return `restart ${nameOf(step.nodeId)}`
+      return stepMessages.restart(nameOf(step.nodeId))
   }
 }

@@ -2,6 +2,7 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import { usualMemoryBytes } from '../../engine/replication/rdb/payload-facts.ts'
 import { infoOf } from '../import/live/info-of.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import { bigKey, bigKeyLimitBytes } from '../mover/big-keys.ts'
 import { keySizes } from '../mover/key-sizes.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
@@ -45,8 +46,13 @@ export class BigValues {
     if (sizeBytes * slowness <= this.limitBytes) return
     const { slot, stopMs } = bigKey(key, keySlot(key), sizeBytes * slowness)
     throw new TribRefusal('BIG_KEYS', [
-      `[ERR] Key ${keyText(key)} (slot ${slot}) takes about ${Math.round(sizeBytes / 1e6)} MB: its node would stop for about ${(stopMs / 1000).toFixed(1)} s to load it, and a replica might replace that node.`,
-      `      Raise cluster-node-timeout to ${Math.ceil(stopMs / 200) * 1000} (trib set-timeout), or take the risk with --move-big-keys.`,
+      preflightMessages.bigValue(
+        keyText(key),
+        slot,
+        Math.round(sizeBytes / 1e6),
+        (stopMs / 1000).toFixed(1),
+        Math.ceil(stopMs / 200) * 1000,
+      ),
     ])
   }
 }

@@ -1,7 +1,9 @@
 import type { ClusterNodeLine } from '../../client/replies/nodes.ts'
+import type { Message } from '../../shared/message.ts'
 import type { LoadedNode } from '../cluster-view.ts'
 import type { OperationPlan, SlotClaim } from '../plan/operation-plan.ts'
 import { rangesOf, slotsOf } from '../../shared/slots.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import type { Step } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import { slotsOfStep } from '../verify/scope.ts'
@@ -41,19 +43,14 @@ export function refuseChangedSlots(
   // The rollback of a move leaves alone what others serve, and says so. Older repairs don't say who was importing.
   const [checksOwners, checksImporters] = [isRepair || direction === 'forward', !isRepair || plan.claims !== undefined]
   for (const { node, myself, lines } of primariesOf(members)) {
-    const refuse = (slot: number, what: string): never => {
-      const advice = isRepair
-        ? 'This repair is out of date: run slotscope trib fix anew.'
-        : 'If that slot is open, finish its move or run slotscope trib fix first. Otherwise roll this operation back, or plan anew.'
-      throw new TribRefusal('NEEDS_FIX', [
-        `[ERR] Slot ${slot} has changed since this was planned: ${what}. Nothing was changed.`,
-        `      ${advice}`,
-      ])
+    const refuse = (slot: number, what: Message): never => {
+      const advice = isRepair ? preflightMessages.fixAnew : preflightMessages.finishOrPlanAnew
+      throw new TribRefusal('NEEDS_FIX', [preflightMessages.slotChanged(slot, what, advice)])
     }
     for (const slot of checksOwners ? slotsOf(myself.slotRanges) : [])
-      if (slots.has(slot) && !owners.has(slot, myself.nodeId)) refuse(slot, `${node.name} serves it`)
+      if (slots.has(slot) && !owners.has(slot, myself.nodeId)) refuse(slot, preflightMessages.servesSlot(node.name))
     for (const slot of checksImporters ? importedBy(myself) : [])
-      if (slots.has(slot) && !importers.has(slot, myself.nodeId)) refuse(slot, `${node.name} is importing it`)
+      if (slots.has(slot) && !importers.has(slot, myself.nodeId)) refuse(slot, preflightMessages.importsSlot(node.name))
     // A node that has joined since is not among the members, but these know it.
     for (const line of lines.filter(
       ({ nodeId, role }) => role === 'primary' && !plan.nodes.some((planned) => planned.nodeId === nodeId),
@@ -61,7 +58,7 @@ export function refuseChangedSlots(
       const coming = myself.migrating.flatMap(({ slot, toNodeId }) => (toNodeId === line.nodeId ? [slot] : []))
       const slot = [...(checksOwners ? slotsOf(line.slotRanges) : []), ...coming].find((one) => slots.has(one))
       if (slot !== undefined && !isGone(line) && !owners.has(slot, line.nodeId))
-        refuse(slot, `node ${line.nodeId} serves or imports it`)
+        refuse(slot, preflightMessages.servesOrImportsSlot(line.nodeId))
     }
   }
 }

@@ -1,4 +1,6 @@
 import { unixTimeMs } from '../../client/server-time.ts'
+import type { Message } from '../../shared/message.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import { clockDifferenceMs } from '../mover/clock-difference.ts'
 import { TribRefusal } from '../refusal.ts'
 import { durationText } from '../transcript/lines.ts'
@@ -6,15 +8,14 @@ import type { TribNode } from '../trib-node.ts'
 import { readActivity } from '../verify/activity.ts'
 
 const MAX_AHEAD_MS = 2000
-const ADVICE = '      Set the clocks right first.'
 
 /** A replica has its primary's expiry times, and goes by its own clock once it has taken over. @throws ConnectFailure */
 export async function clockAhead(replica: TribNode, primary: TribNode): Promise<TribRefusal | undefined> {
   const aheadMs = (await clockDifferenceMs(primary, replica)) ?? 0
   if (aheadMs <= MAX_AHEAD_MS) return undefined
   return new TribRefusal('NOT_SYNCED', [
-    `[ERR] The clock of ${replica.name} is ${durationText(aheadMs)} ahead of that of ${primary.name}. As a master it would let keys expire early.`,
-    ADVICE,
+    preflightMessages.replicaClockAhead(replica.name, durationText(aheadMs), primary.name),
+    preflightMessages.setClocks,
   ])
 }
 
@@ -23,29 +24,26 @@ export async function clockAhead(replica: TribNode, primary: TribNode): Promise<
  * @returns a warning if the clocks cannot be compared
  * @throws TribRefusal TARGET_REFUSES, ConnectFailure
  */
-export async function refuseEarlyFieldExpiry(source: TribNode, target: TribNode): Promise<string | undefined> {
+export async function refuseEarlyFieldExpiry(source: TribNode, target: TribNode): Promise<Message | undefined> {
   const aheadMs = await clockDifferenceMs(source, target)
   if (aheadMs !== undefined && aheadMs <= MAX_AHEAD_MS) return undefined
   const reading = await readActivity(source)
   if (reading !== undefined && reading.volatileHashes + reading.activity.fieldExpiries === 0) return undefined
   if (aheadMs !== undefined) refuseFieldsAt(target, aheadMs, source.name)
-  return (
-    reading &&
-    `This user may not compare the clocks of ${source.name} and ${target.name} (TIME). If the second is ahead, fields of hashes expire early there.`
-  )
+  return reading && preflightMessages.clocksUnknownForFields(source.name, target.name)
 }
 
 /** The same for hashes with expiring fields from a backup, whose other expiries go by this machine's clock. @throws TribRefusal TARGET_REFUSES, ConnectFailure */
 export async function refuseEarlyRestoredFields(target: TribNode): Promise<void> {
   const thereMs = unixTimeMs(await target.send(['TIME']))
-  if (thereMs !== undefined) refuseFieldsAt(target, thereMs - Date.now(), 'this machine')
+  if (thereMs !== undefined) refuseFieldsAt(target, thereMs - Date.now(), preflightMessages.thisMachine)
 }
 
 /** Call it before a hash with expiring fields is sent. @throws TribRefusal TARGET_REFUSES */
-export function refuseFieldsAt(target: Pick<TribNode, 'name'>, aheadMs: number, sourceName: string): void {
+export function refuseFieldsAt(target: Pick<TribNode, 'name'>, aheadMs: number, sourceName: Message): void {
   if (aheadMs <= MAX_AHEAD_MS) return
   throw new TribRefusal('TARGET_REFUSES', [
-    `[ERR] The clock of ${target.name} is ${durationText(aheadMs)} ahead of that of ${sourceName}. Fields of hashes would expire early there.`,
-    ADVICE,
+    preflightMessages.clockAheadForFields(target.name, durationText(aheadMs), sourceName),
+    preflightMessages.setClocks,
   ])
 }

@@ -1,3 +1,4 @@
+import type { Message } from '../../shared/message.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** Slots that are about to move, with the nodes that have the two roles now. */
@@ -14,6 +15,6 @@ export interface ComingMove {
 /** What one check found that is no reason to refuse. */
 export interface Finding {
   /** Why the slots must not move as a whole. */
-  readonly obstacle?: string | undefined
-  readonly warning?: string | undefined
+  readonly obstacle?: Message | undefined
+  readonly warning?: Message | undefined
 }

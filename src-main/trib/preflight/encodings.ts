@@ -1,3 +1,5 @@
+import type { Message } from '../../shared/message.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import { settingOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -21,7 +23,7 @@ interface Difference {
   /** At the source. */
   readonly value: number
   /** What the target would not do. */
-  readonly effect: string
+  readonly effect: Message
 }
 
 /**
@@ -39,15 +41,23 @@ export async function refuseLargerEncodings(
   if (difference === undefined) return false
   if (!room.evicts || allowsEviction) return true
   throw new TribRefusal('TARGET_REFUSES', [
-    `[ERR] Node ${target.name} would not ${difference.effect} as ${source.name} does, and could evict keys for them (${room.policy}).`,
-    `      Set its ${difference.setting} to ${difference.value}, or allow that with --allow-eviction.`,
+    preflightMessages.encodingDiffers(
+      target.name,
+      difference.effect,
+      source.name,
+      room.policy,
+      difference.setting,
+      difference.value,
+    ),
   ])
 }
 
 async function lessCompression(source: TribNode, target: TribNode): Promise<Difference | undefined> {
   const setting = 'list-compress-depth'
   const [value, there] = await Promise.all([numberOf(source, setting), numberOf(target, setting)])
-  return value === 0 || (there > 0 && there <= value) ? undefined : { setting, value, effect: 'compress lists' }
+  return value === 0 || (there > 0 && there <= value)
+    ? undefined
+    : { setting, value, effect: preflightMessages.compressLists }
 }
 
 /** Only where compact values may be large. The room that is kept for a batch allows for the growth of small ones. */
@@ -59,7 +69,7 @@ async function lowerLimit(source: TribNode, target: TribNode): Promise<Differenc
     if (entryCount * (ELEMENT_BYTES + encoding.stringsPerEntry * lengthBytes) <= MAX_COMPACT_BYTES) continue
     for (const [i, setting] of settings.entries())
       if ((await numberOf(target, setting)) < values[i]!)
-        return { setting, value: values[i]!, effect: 'keep large values compact' }
+        return { setting, value: values[i]!, effect: preflightMessages.keepCompact }
   }
   return undefined
 }

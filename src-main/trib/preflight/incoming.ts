@@ -7,6 +7,7 @@ import {
   leastMemoryBytes,
   typeOfPayload,
 } from '../../engine/replication/rdb/payload-facts.ts'
+import type { Message } from '../../shared/message.ts'
 import type { StoredKey } from '../backup/stored-key.ts'
 import type { TribListener } from '../event.ts'
 import { lookAtKeys } from '../key-sample.ts'
@@ -181,7 +182,7 @@ export class IncomingKeys {
     }
   }
 
-  private async refuseEarlyExpiry(owner: TribNode, payloads: readonly Payload[]): Promise<string | undefined> {
+  private async refuseEarlyExpiry(owner: TribNode, payloads: readonly Payload[]): Promise<Message | undefined> {
     if (this.server !== undefined) return refuseEarlyFieldExpiry(this.server, owner)
     if (payloads.some(({ dump }) => hasExpiringFields(dump))) await refuseEarlyRestoredFields(owner)
     return undefined

@@ -1,7 +1,9 @@
 import { randomBytes } from 'node:crypto'
 import { asciiLower } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
+import type { Message } from '../../shared/message.ts'
 import { inEachDatabase } from '../databases.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import { migrateCommand } from '../mover/migrate-command.ts'
 import { countKeys, countSelected, keysInSlots, sendInPortions } from '../mover/slot-commands.ts'
 import { canCopySlots } from '../mover/slot-copier.ts'
@@ -56,15 +58,15 @@ export async function refuseWithoutMigrate(
   source: TribNode,
   target: TribNode,
   slots: readonly number[],
-): Promise<string | undefined> {
+): Promise<Message | undefined> {
   const withoutKeys = migrateCommand({ target: target.address, keys: [], timeoutMs: 1 })
   if (await passesDryRun(source, withoutKeys)) return undefined
   const reply = await source.send(withoutKeys)
   if (reply.type !== 'error' || !/^NOPERM .*'migrate'|unknown command/i.test(reply.message)) return undefined
-  const lack = `This user may not run MIGRATE at ${source.name}, or it was renamed.`
+  const lack = preflightMessages.migrateForbidden(source.name)
   if ((await canCopySlots(source)) || (await countKeys(source, slots)).every((count) => count === 0))
-    return `${lack} The move and its rollback may stop with slots open, and then need a user who may run it.`
-  throw new TribRefusal('TARGET_REFUSES', [`[ERR] ${lack}`, '      Give a user who may (+migrate).'])
+    return preflightMessages.mayStopOpen(lack)
+  throw new TribRefusal('TARGET_REFUSES', [preflightMessages.needsMigrateRight(lack)])
 }
 
 /** Unlike the command itself, this is no write, and doesn't wait while writes are paused. @returns false also if the node won't say */
@@ -75,8 +77,7 @@ async function passesDryRun(node: TribNode, command: readonly Bytes[]): Promise<
 
 function lackOfRight(command: string, target: TribNode): TribRefusal {
   return new TribRefusal('TARGET_REFUSES', [
-    `[ERR] This user may not run ${command} at ${target.name}, which MIGRATE needs there.`,
-    `      Give a user who may (+${asciiLower(command)}).`,
+    preflightMessages.commandForbidden(command, target.name, asciiLower(command)),
   ])
 }
 
@@ -84,10 +85,7 @@ async function refuseForbidden(nodes: readonly TribNode[], keys: readonly Bytes[
   for (const node of nodes) {
     const key = await firstForbidden(node, keys)
     if (key !== undefined)
-      throw new TribRefusal('TARGET_REFUSES', [
-        `[ERR] This user may not access the key ${keyText(key)} at ${node.name}, so it cannot be moved.`,
-        '      Give a user who may access all keys (~*).',
-      ])
+      throw new TribRefusal('TARGET_REFUSES', [preflightMessages.keyForbidden(keyText(key), node.name)])
   }
 }
 

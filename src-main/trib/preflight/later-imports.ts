@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { sameAddress } from '../../shared/address.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import type { JournalState } from '../operation/journal-record.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import type { SourcePlace } from '../plan/step.ts'
@@ -32,15 +33,10 @@ export function laterImportsOf(
     ({ header: { plan } }) =>
       isLive && sourcesOf(plan).some((source) => sources.some((own) => isSameSource(source, own))),
   )
-  if (same !== undefined)
-    throw new TribRefusal('BAD_PLAN', [
-      `[ERR] Operation ${same.header.operationId} has imported from the same server since, and the keys in the cluster are its own. Nothing was changed.`,
-    ])
+  if (same !== undefined) throw new TribRefusal('BAD_PLAN', [preflightMessages.importedSince(same.header.operationId)])
   const overwriting = later.find((journal) => hasOverwritten(journal, folder))
   if (overwriting !== undefined)
-    throw new TribRefusal('BAD_PLAN', [
-      `[ERR] Operation ${overwriting.header.operationId} has overwritten keys since, which this import might take for its own. Nothing was changed.`,
-    ])
+    throw new TribRefusal('BAD_PLAN', [preflightMessages.overwrittenSince(overwriting.header.operationId)])
   return later
 }
 

@@ -1,6 +1,8 @@
+import type { Message } from '../../shared/message.ts'
 import { countsBySlot } from '../key-sample.ts'
 import { countKeys } from '../mover/slot-commands.ts'
 import { slotsOf } from '../../shared/slots.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -11,14 +13,23 @@ import { isOfModule, loadsAtReplica, modulesLacking, type Payload, payloadsOf } 
  * @param advice a way out besides loading the modules
  * @throws TribRefusal TARGET_REFUSES, ConnectFailure
  */
-export async function refuseReplicaWithoutModules(replica: TribNode, primary: TribNode, advice: string): Promise<void> {
+export async function refuseReplicaWithoutModules(
+  replica: TribNode,
+  primary: TribNode,
+  advice: Message,
+): Promise<void> {
   const lacking = (await modulesLacking(primary, replica)) ?? []
   const payload = lacking.length === 0 ? undefined : await modulePayloadAt(primary)
   // One that cannot read this version of RDB gives up before it comes to a key.
   if (payload === undefined || !(await loadsAtReplica(replica, [payload]))) return
   throw new TribRefusal('TARGET_REFUSES', [
-    `[ERR] Node ${replica.name} would become a replica of ${primary.name} and exit: it lacks modules for its keys of type ${keyText(payload.type)}.`,
-    `      Load them there (${lacking.map(keyText).join(', ')}), or ${advice}.`,
+    preflightMessages.replicaLacksModules(
+      replica.name,
+      primary.name,
+      keyText(payload.type),
+      lacking.map(keyText).join(', '),
+      advice,
+    ),
   ])
 }
 

@@ -7,6 +7,7 @@ import type { MoveSettings } from '../mover/move-settings.ts'
 import { countKeys } from '../mover/slot-commands.ts'
 import { settingOf } from '../node-settings.ts'
 import { slotsOf } from '../../shared/slots.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -34,13 +35,13 @@ export async function checkTypes({ source, target, slots }: ComingMove): Promise
   const found =
     counts.size > 0 ? await refuseUnreadable(target, payloads, source.name) : await readabilityAt(target, payloads)
   if (found === 'readable' && lacking?.length === 0) return {}
-  const obstacle = `${target.name} may not be able to load every key of ${source.name}.`
+  const obstacle = preflightMessages.mayNotLoad(target.name, source.name)
   return {
     obstacle,
     warning:
       (lacking ?? []).length === 0
         ? undefined
-        : `${target.name} lacks modules that ${source.name} has: ${lacking!.map(keyText).join(', ')}. A key of their types will stop the move.`,
+        : preflightMessages.lacksModules(target.name, source.name, lacking!.map(keyText).join(', ')),
   }
 }
 
@@ -61,7 +62,7 @@ export async function checkFunctions(
 ): Promise<Finding> {
   const [own, there] = await Promise.all([librariesIfListed(source), librariesIfListed(target)])
   const different = isNewcomer === true || own === undefined || there === undefined ? [] : notIn(own, there)
-  const warning = `${target.name} lacks function libraries of ${source.name}, or has other code for them: ${different.map(keyText).join(', ')}.`
+  const warning = preflightMessages.lacksLibraries(target.name, source.name, different.map(keyText).join(', '))
   if (different.length > 0) return { warning, obstacle: warning }
   if ((await commonDialect(source, target)) !== 'redis') return {}
   if (settings.migration === 'atomic' && own !== undefined && there !== undefined)
@@ -86,25 +87,18 @@ export async function checkLastSlot(source: TribNode, moves: readonly ComingMove
   const owned = slotsOf((await source.view()).myself.slotRanges)
   if (owned.length === 0 || !owned.every((slot) => leaving.has(slot))) return {}
   if ((await settingOf(source, 'cluster-allow-replica-migration')) !== 'no') {
-    await refuseReplicaWithoutModules(
-      source,
-      moves.at(-1)!.target,
-      'set cluster-allow-replica-migration to no at this node and its replicas',
-    )
+    await refuseReplicaWithoutModules(source, moves.at(-1)!.target, preflightMessages.forbidReplicaMigration)
   }
   const [own, ...others] = await Promise.all([source, ...moves.map(({ target }) => target)].map(librariesIfListed))
   if (own === undefined)
     return {
-      warning: `This user may not list function libraries. Any that only ${source.name} has are lost with its last slot.`,
+      warning: preflightMessages.librariesUnknown(source.name),
     }
   const only = [...own]
     .filter(([name, code]) => others.every((there) => there !== undefined && there.get(name) !== code))
     .map(([name]) => name)
   if (only.length === 0) return {}
-  throw new TribRefusal('TARGET_REFUSES', [
-    `[ERR] Node ${source.name} would lose function libraries with its last slot that none of the receiving nodes has: ${only.map(keyText).join(', ')}.`,
-    '      Load the same code there (FUNCTION LOAD), or delete them if nobody calls them (FUNCTION DELETE). A node that is older than 7.0 cannot load them.',
-  ])
+  throw new TribRefusal('TARGET_REFUSES', [preflightMessages.losesLibraries(source.name, only.map(keyText).join(', '))])
 }
 
 export async function checkPersistence({ source, target }: ComingMove): Promise<Finding> {

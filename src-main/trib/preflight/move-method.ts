@@ -11,6 +11,7 @@ import { MsetexCalls } from '../mover/msetex-calls.ts'
 import { readNodeKeys } from '../node-keys.ts'
 import { settingOf } from '../node-settings.ts'
 import { serverFacts } from '../../client/server-facts.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import { durationText } from '../transcript/lines.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -26,10 +27,10 @@ export async function checkVersion({ source, target }: ComingMove, { migration }
   for (const node of [source, target]) {
     const { untestedName } = await serverFacts(node)
     if (untestedName === undefined) continue
-    const fact = `${node.name} runs ${untestedName}, which is newer than any server that trib was tested on.`
+    const fact = preflightMessages.untestedServer(node.name, untestedName)
     return migration === 'atomic'
       ? { warning: fact }
-      : { obstacle: fact, warning: `${fact} Keys move one by one, by MIGRATE.` }
+      : { obstacle: fact, warning: preflightMessages.movesByMigrate(fact) }
   }
   return {}
 }
@@ -38,7 +39,7 @@ export async function checkVersion({ source, target }: ComingMove, { migration }
 export async function checkWrites({ source, target }: ComingMove): Promise<Finding> {
   await refuseWithoutDisk(target)
   if ((await commonDialect(source, target)) === undefined || (await replicasToWrite(target)) === undefined) return {}
-  return { obstacle: `${target.name} may refuse writes while too few replicas follow it (min-replicas-to-write).` }
+  return { obstacle: preflightMessages.mayRefuseWrites(target.name) }
 }
 
 export async function checkMsetex({ source, target }: ComingMove, { migration }: MoveSettings): Promise<Finding> {
@@ -46,15 +47,15 @@ export async function checkMsetex({ source, target }: ComingMove, { migration }:
   if (calls.count === 0) return {}
   if (calls.count === undefined) {
     if ((await commonDialect(source, target)) === undefined) return {}
-    const fact = `This user may not ask ${source.name} whether clients send MSETEX or other commands that an atomic migration drops.`
+    const fact = preflightMessages.commandsUnknown(source.name)
     return migration === 'atomic' ? { warning: fact } : { obstacle: fact }
   }
-  const obstacle = `Clients have sent MSETEX to ${source.name}, which an atomic migration drops.`
+  const obstacle = preflightMessages.msetexDropped(source.name)
   if (await calls.areRouted()) return { obstacle }
   await calls.refuseRunning()
   return {
     obstacle,
-    warning: `${source.name} does not redirect MSETEX, which clients have sent. What they write with it to a moving slot may be lost.`,
+    warning: preflightMessages.msetexNotRedirected(source.name),
   }
 }
 
@@ -68,7 +69,7 @@ export async function checkThreads({ source }: ComingMove, { migration }: MoveSe
 export async function checkUnsafeWrites(source: TribNode, { migration }: MoveSettings): Promise<Finding> {
   const write = await UnsafeWrites.running(source)
   if (write === undefined) return {}
-  const fact = `Clients send ${write.command} to ${source.name}, which an atomic migration may drop.`
+  const fact = preflightMessages.commandDropped(write.command, source.name)
   return migration === 'atomic' && !write.isDropped ? { warning: fact } : { obstacle: fact }
 }
 
@@ -80,7 +81,7 @@ export async function checkPendingEntries(
 ): Promise<Finding> {
   const key = await streamWithPendingEntries(source, new Set(moves.flatMap(({ slots }) => slots)))
   if (key === undefined) return {}
-  const fact = `Stream ${keyText(key)} has pending entries, and an atomic migration drops those whose message was deleted.`
+  const fact = preflightMessages.pendingEntries(keyText(key))
   return migration === 'atomic' ? { warning: fact } : { obstacle: fact }
 }
 
@@ -96,7 +97,7 @@ export async function checkAof({ source, target, targetReplicas }: ComingMove): 
     )
       continue
     return {
-      obstacle: `${node.name} may leave arriving keys out of its AOF (${preamble === undefined ? 'this user may not read aof-use-rdb-preamble' : 'aof-use-rdb-preamble no'}).`,
+      obstacle: preflightMessages.aofMayLackKeys(node.name, preamble),
     }
   }
   return {}
@@ -106,11 +107,10 @@ export async function checkAof({ source, target, targetReplicas }: ComingMove): 
 export async function checkClocks({ source, target }: ComingMove): Promise<Finding> {
   if ((await commonDialect(source, target)) === undefined) return {}
   const aheadMs = await clockDifferenceMs(source, target)
-  if (aheadMs === undefined)
-    return { obstacle: `This user may not compare the clocks of ${source.name} and ${target.name} (TIME).` }
+  if (aheadMs === undefined) return { obstacle: preflightMessages.clocksUnknown(source.name, target.name) }
   if (Math.abs(aheadMs) <= SAME_CLOCK_MS) return {}
-  const obstacle = `The clock of ${target.name} is ${durationText(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead of' : 'behind'} that of ${source.name}.`
-  return { obstacle, warning: `${obstacle} Keys move one by one, so that they keep their time to live.` }
+  const obstacle = preflightMessages.clocksDiffer(target.name, durationText(Math.abs(aheadMs)), aheadMs, source.name)
+  return { obstacle, warning: preflightMessages.keepsExpiries(obstacle) }
 }
 
 /** A client may write its first key to another database at any moment. */
@@ -118,7 +118,7 @@ export async function checkDatabases({ source, target }: ComingMove): Promise<Fi
   await refuseMissingDatabases(source, target)
   return (await source.hasManyDatabases())
     ? {
-        obstacle: `${source.name} has several databases, and servers mix up writes to them when slots move as a whole.`,
+        obstacle: preflightMessages.severalDatabases(source.name),
       }
     : {}
 }
@@ -130,7 +130,7 @@ export async function checkSourceReplicas({ source, target, sourceReplicas = [] 
   for (const replica of sourceReplicas) {
     if (!(await offeredDialects(replica)).has(dialect))
       return {
-        obstacle: `Replica ${replica.name} has no atomic migration, and would keep the keys that leave its master.`,
+        obstacle: preflightMessages.replicaNotAtomic(replica.name),
       }
   }
   return {}
@@ -143,8 +143,8 @@ export async function checkTotal(target: TribNode, moves: readonly ComingMove[])
   const { myself } = await target.view()
   const { hiddenCount } = await readNodeKeys(target, myself)
   if (hiddenCount === 0) return {}
-  const obstacle = `${target.name} has ${hiddenCount} key(s) of slots that it does not serve.`
-  return { obstacle, warning: `${obstacle} Keys move one by one, so that none of them is deleted.` }
+  const obstacle = preflightMessages.strayKeys(target.name, hiddenCount)
+  return { obstacle, warning: preflightMessages.keepsStrayKeys(obstacle) }
 }
 
 /** An atomic migration sends keys and writes as commands, and completes although the target knows none of that name (`rename-command`). */
@@ -156,8 +156,7 @@ export async function checkCommands({ source, target, targetReplicas }: ComingMo
     const name = (await lackingCommands(node, names)).find(
       (one) => SNAPSHOT_COMMANDS.includes(one) || !lackingAtSource.includes(one),
     )
-    if (name !== undefined)
-      return { obstacle: `${node.name} has no command ${asciiUpper(name)}, which an atomic migration may send.` }
+    if (name !== undefined) return { obstacle: preflightMessages.commandMissing(node.name, asciiUpper(name)) }
   }
   return {}
 }

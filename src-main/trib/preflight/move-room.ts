@@ -1,4 +1,5 @@
 import { countsBySlot } from '../key-sample.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import { countKeys } from '../mover/slot-commands.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -27,8 +28,7 @@ export async function checkRoom(
   const room = await roomAt(target)
   if (room === undefined) return unknownRoom(target).then((warning) => ({ warning, obstacle: warning }))
   // A source that has given away its last slot is a replica now. In a rollback it drops what it holds before it gets its keys back.
-  if ((await target.view()).myself.role === 'replica')
-    return { obstacle: `${target.name} has little room left under maxmemory.` }
+  if ((await target.view()).myself.role === 'replica') return { obstacle: preflightMessages.littleRoom(target.name) }
   const sizeBytes = await sizeOfMoves(moves, room, signal)
   const warning = refuseWithoutRoom(target.name, room, sizeBytes, allowsEviction === true)
   const mayGrow = (
@@ -38,14 +38,14 @@ export async function checkRoom(
     const warnings = await Promise.all(moves.map(({ source }) => unmeasuredWarning(source, target.name, room)))
     return {
       warning: warnings.find((text) => text !== undefined),
-      obstacle: `${target.name} evicts keys when it is full, so its room is watched while keys move.`,
+      obstacle: preflightMessages.roomWatched(target.name),
     }
   }
   return {
     warning,
     obstacle:
       mayGrow || sizeBytes > room.freeBytes * SAFE_SHARE_OF_ROOM
-        ? `${target.name} has little room left under maxmemory.`
+        ? preflightMessages.littleRoom(target.name)
         : undefined,
   }
 }

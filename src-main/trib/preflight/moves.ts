@@ -1,3 +1,4 @@
+import { uniqueMessages, type Message } from '../../shared/message.ts'
 import { commonDialect } from '../mover/atomic/offered-dialect.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import { whyAskedForKeys } from '../mover/move-way.ts'
@@ -31,8 +32,8 @@ import { checkReplicaRoom, checkRoom } from './move-room.ts'
 /** What the preflight found that is no reason to refuse. */
 export interface Preflight {
   /** By slot: why it must not move as a whole. */
-  readonly keyByKey: ReadonlyMap<number, string>
-  readonly warnings: readonly string[]
+  readonly keyByKey: ReadonlyMap<number, Message>
+  readonly warnings: readonly Message[]
 }
 
 /**
@@ -44,11 +45,11 @@ export async function preflightMoves(
   settings: MoveSettings,
   signal?: AbortSignal,
 ): Promise<Preflight> {
-  const keyByKey = new Map<number, string>()
-  const warnings = new Set<string>()
+  const keyByKey = new Map<number, Message>()
+  const warnings: Message[] = []
   const take = (some: readonly ComingMove[], { obstacle, warning }: Finding): void => {
     if (obstacle !== undefined) for (const { slots } of some) for (const slot of slots) keyByKey.set(slot, obstacle)
-    if (warning !== undefined) warnings.add(warning)
+    if (warning !== undefined) warnings.push(warning)
   }
   for (const move of moves)
     for (const check of [
@@ -91,7 +92,7 @@ export async function preflightMoves(
   for (const move of moves)
     if (move.slots.some((slot) => keyByKey.has(slot)) && (await mayGoAtomically(move, settings)))
       take([move], await refuseWithoutRights(move))
-  return { keyByKey, warnings: [...warnings] }
+  return { keyByKey, warnings: uniqueMessages(warnings) }
 }
 
 /** A move that another check sends key by key is asked when all have run. */

@@ -7,6 +7,8 @@ import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import { connectAll, type TribNode } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
+import type { Message } from '../../shared/message.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import { refuseReplicaWithoutModules } from './module-keys.ts'
 import { areAlike, loadsAtReplica, payloadsOf } from './readable.ts'
 
@@ -20,7 +22,7 @@ export async function preflightNewReplicas(
   plan: OperationPlan,
   view: ClusterView,
   access: NodeAccess,
-): Promise<string[]> {
+): Promise<Message[]> {
   const { steps, nodes, kind } = plan
   if (kind !== 'fix') await refuseOldFollowers(plan, view)
   const members = new Map(view.loaded.map(({ myself, node }) => [myself.nodeId, node]))
@@ -33,20 +35,18 @@ export async function preflightNewReplicas(
     access,
   )
   try {
-    const warnings: string[] = []
+    const warnings: Message[] = []
     for (const { nodeId, primaryId } of changes) {
       const [replica, primary] = [
         members.get(nodeId) ?? newcomers[joining.findIndex((node) => node.nodeId === nodeId)]!,
         members.get(primaryId)!,
       ]
       await refuseMissingDatabases(primary, replica)
-      await refuseReplicaWithoutModules(replica, primary, 'choose another primary')
+      await refuseReplicaWithoutModules(replica, primary, preflightMessages.chooseOtherPrimary)
       if (await canFollow(replica, primary)) continue
       if (kind !== 'fix' && !(await triesNewerVersions(replica)))
-        throw tooOld(replica, primary, 'choose another primary, or remove it')
-      warnings.push(
-        `Replica ${replica.name} is older than ${primary.name}, and will not be able to sync with it until it is updated.`,
-      )
+        throw tooOld(replica, primary, preflightMessages.chooseOrRemove)
+      warnings.push(preflightMessages.replicaOlder(replica.name, primary.name))
     }
     return warnings
   } finally {
@@ -77,11 +77,7 @@ async function refuseOldFollowers({ steps }: OperationPlan, { loaded }: ClusterV
         continue
       for (const receiver of receivers)
         if (!(await canFollow(node, receiver.node)))
-          throw tooOld(
-            node,
-            receiver.node,
-            'remove its shard with trib shrink, or set cluster-allow-replica-migration to no in that shard',
-          )
+          throw tooOld(node, receiver.node, preflightMessages.shrinkOrForbidMigration)
     }
   }
 }
@@ -95,9 +91,6 @@ async function canFollow(replica: TribNode, primary: TribNode): Promise<boolean>
   return (await areAlike(replica, primary)) || loadsAtReplica(replica, await payloadsOf(primary, new Map()))
 }
 
-function tooOld(replica: TribNode, primary: TribNode, otherwise: string): TribRefusal {
-  return new TribRefusal('TARGET_REFUSES', [
-    `[ERR] Node ${replica.name} would become a replica of ${primary.name}, and is too old to sync with it. A failover could elect it without any keys.`,
-    `      Update it first, ${otherwise}.`,
-  ])
+function tooOld(replica: TribNode, primary: TribNode, otherwise: Message): TribRefusal {
+  return new TribRefusal('TARGET_REFUSES', [preflightMessages.replicaTooOld(replica.name, primary.name, otherwise)])
 }

@@ -3,6 +3,7 @@ import type { ClusterView } from '../cluster-view.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../../client/server-facts.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 
 /**
  * Refuses to begin moves of slots that are open, or may be. A third node may have some of their keys.
@@ -13,18 +14,11 @@ export async function refuseOpenSlots({ loaded, missing }: ClusterView, moves: r
   if (moving.size === 0) return
   for (const { node, myself } of loaded.filter((one) => one.myself.role === 'primary')) {
     const open = [...myself.migrating, ...myself.importing].find(({ slot }) => moving.has(slot))
-    if (open !== undefined)
-      throw new TribRefusal('NEEDS_FIX', [
-        `[ERR] Slot ${open.slot} is open at ${node.name}, so its keys may be at two nodes.`,
-        '      Resume its move, or run slotscope trib fix first.',
-      ])
+    if (open !== undefined) throw new TribRefusal('NEEDS_FIX', [preflightMessages.slotOpen(open.slot, node.name)])
   }
   const absent = missing.find(({ line }) => line.role === 'primary' && !line.flags.has('handshake'))?.line
   if (absent === undefined || (await serverFacts(loaded[0]!.node)).release?.startsWith('Valkey') !== true) return
-  throw new TribRefusal('NEEDS_FIX', [
-    `[ERR] Master ${formatAddress(absent.address)} does not answer. If it was importing a slot that moves now, it would take that slot when it returns, and Valkey would delete the keys.`,
-    `      Bring it back first. If it is gone for good, delete its nodes.conf, and run: slotscope trib forget HOST:PORT ${absent.nodeId}`,
-  ])
+  throw new TribRefusal('NEEDS_FIX', [preflightMessages.silentPrimary(formatAddress(absent.address), absent.nodeId)])
 }
 
 /**
@@ -34,15 +28,10 @@ export async function refuseOpenSlots({ loaded, missing }: ClusterView, moves: r
  */
 export function refuseForgettingKeys({ loaded }: ClusterView, nodeId: string): void {
   if (loaded.some(({ lines }) => lines.some((line) => line.nodeId === nodeId && line.slotRanges.length > 0)))
-    throw new TribRefusal('NODE_HAS_SLOTS', [
-      `[ERR] Node ${nodeId} still serves slots. First give them to other nodes: fix --fix-with-unreachable-masters.`,
-    ])
+    throw new TribRefusal('NODE_HAS_SLOTS', [preflightMessages.stillServesSlots(nodeId)])
   const open = loaded
     .flatMap(({ myself }) => (myself.role === 'primary' ? myself.migrating : []))
     .find(({ toNodeId }) => toNodeId === nodeId)
   if (open === undefined) return
-  throw new TribRefusal('NEEDS_FIX', [
-    `[ERR] Slot ${open.slot} is on its way to node ${nodeId}, which may have the only copies of some of its keys.`,
-    '      Bring the node back, and resume the move or run fix. To give these keys up instead: fix --fix-with-unreachable-masters.',
-  ])
+  throw new TribRefusal('NEEDS_FIX', [preflightMessages.importerHasOnlyCopies(open.slot, nodeId)])
 }

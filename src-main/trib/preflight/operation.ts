@@ -12,6 +12,8 @@ import { slotsOf } from '../../shared/slots.ts'
 import type { MoveSlotsStep } from '../plan/step.ts'
 import { connectAll, type TribNode } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
+import { uniqueMessages, type Message } from '../../shared/message.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import { reachable } from '../verify/holders.ts'
 import { slotsOfStep } from '../verify/scope.ts'
 import type { Holder } from '../verify/snapshot.ts'
@@ -86,16 +88,19 @@ async function preflightRepair(
   direction: 'forward' | 'back',
   members: readonly Holder[],
 ): Promise<Preflight> {
-  const warnings = new Set<string>()
+  const warnings: Message[] = []
   for (const step of steps) {
     if (step.do !== 'move-slots' && step.do !== 'gather-keys') continue
     const ids = direction === 'forward' ? [step.sourceId, step.targetId] : [step.targetId, step.sourceId]
     const [from, to] = ids.map((nodeId) => members.find(({ myself }) => myself.nodeId === nodeId)?.node)
     const warning = from && to && (await refuseEarlyFieldExpiry(from, to))
-    if (warning !== undefined) warnings.add(warning)
+    if (warning !== undefined) warnings.push(warning)
   }
   const slots = steps.flatMap((step) => (step.do === 'move-slots' ? slotsOf(step.ranges) : []))
-  return { keyByKey: new Map(slots.map((slot) => [slot, 'Repairs move keys one by one.'])), warnings: [...warnings] }
+  return {
+    keyByKey: new Map(slots.map((slot) => [slot, preflightMessages.repairsMoveKeys])),
+    warnings: uniqueMessages(warnings),
+  }
 }
 
 /** During an atomic import, DBSIZE leaves out the keys that a node hides. Our own import would have to wait for its turn anyway. */
@@ -105,7 +110,7 @@ async function waitForImports(target: TribNode, context: OperationContext): Prom
     Number((await target.view()).info.get('cluster_slot_migration_active_tasks') ?? 0) > 0
   await waitFor(
     context,
-    async () => ((await isBusy()) ? `Another migration must end before slots can move to ${target.name}.` : undefined),
+    async () => ((await isBusy()) ? preflightMessages.otherMigration(target.name) : undefined),
     TURN_MS,
     POLL_MS,
   )

@@ -1,4 +1,6 @@
+import type { Message } from '../../shared/message.ts'
 import type { LoadedNode } from '../cluster-view.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import { settingOf } from '../node-settings.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -24,20 +26,18 @@ export function isWeaker(persistence: Persistence | undefined, former: Persisten
 }
 
 /** A new node or a replica is easily started without the settings of the others. @throws ConnectFailure */
-export async function weakerPersistenceWarning(holder: TribNode, receiver: TribNode): Promise<string | undefined> {
+export async function weakerPersistenceWarning(holder: TribNode, receiver: TribNode): Promise<Message | undefined> {
   const [own, there] = await Promise.all([persistenceOf(holder), persistenceOf(receiver)])
-  return isWeaker(there, own)
-    ? `${receiver.name} keeps no ${own} file, unlike the nodes whose keys it gets. A restart may lose them.`
-    : undefined
+  return isWeaker(there, own) ? preflightMessages.receiverNotPersistent(receiver.name, own) : undefined
 }
 
 /** Some shards leave persistence to a replica. @throws ConnectFailure */
 export async function leavingPersistenceWarnings(
   { steps }: Pick<OperationPlan, 'steps'>,
   members: readonly LoadedNode[],
-): Promise<string[]> {
+): Promise<Message[]> {
   const leavingIds = leavingIdsOf(steps)
-  const warnings: string[] = []
+  const warnings: Message[] = []
   for (const {
     node,
     myself: { nodeId, primaryId },
@@ -48,7 +48,7 @@ export async function leavingPersistenceWarnings(
     )
     const [own, ...others] = await Promise.all([node, ...staying.map((member) => member.node)].map(persistenceOf))
     if (others.length > 0 && others.every((other) => isWeaker(other, own)))
-      warnings.push(`${node.name} is the only node of its shard that keeps an ${own} file.`)
+      warnings.push(preflightMessages.onlyPersistentNode(node.name, own))
   }
   return warnings
 }

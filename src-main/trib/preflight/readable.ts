@@ -17,6 +17,8 @@ import { readableBytes } from '../read-portions.ts'
 import { settingOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../../client/server-facts.ts'
+import type { Message } from '../../shared/message.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import { tagOf } from '../slot-tag.ts'
 import type { TribNode } from '../trib-node.ts'
 
@@ -28,7 +30,7 @@ export interface Payload {
 }
 
 /** `unknown` if the node could not be asked: it is full, or this user may not. */
-export type Readability = 'readable' | 'unknown' | { readonly type: Bytes; readonly reply: Bytes }
+export type Readability = 'readable' | 'unknown' | { readonly type: Bytes; readonly reply: Message }
 
 const SAMPLE_KEYS = 1000
 /** DUMP or RESTORE of a larger key would hold up its node. */
@@ -105,13 +107,12 @@ async function tryRestore(node: TribNode, name: Bytes, { type, dump }: Payload):
 async function tryVersion(node: TribNode, { type, dump }: Payload): Promise<Readability> {
   const version = versionOf(dump)
   if (await lacksFunctions(node))
-    return version > LAST_VERSION_WITHOUT_FUNCTIONS
-      ? { type, reply: `it reads no version ${version} of RDB` }
-      : 'unknown'
+    return version > LAST_VERSION_WITHOUT_FUNCTIONS ? { type, reply: preflightMessages.rdbTooNew(version) } : 'unknown'
   const reply = await node.send(['FUNCTION', 'RESTORE', emptyString(version).dump], LONG_TIMEOUT_MS)
   const message = reply.type === 'error' ? reply.message : ''
   if (UNREADABLE.test(message)) return { type, reply: message }
-  if (isOfModule({ type, dump }) && (await moduleNames(node))?.length === 0) return { type, reply: 'it has no modules' }
+  if (isOfModule({ type, dump }) && (await moduleNames(node))?.length === 0)
+    return { type, reply: preflightMessages.noModules }
   return message.includes('not a function') ? 'readable' : 'unknown'
 }
 
@@ -121,8 +122,8 @@ export async function refusesDumpsOf(server: TribNode, other: TribNode): Promise
   return payload !== undefined && typeof (await tryVersion(server, payload)) !== 'string'
 }
 
-export function noWayBackWarning(source: TribNode, target: TribNode): string {
-  return `This move cannot be rolled back: ${source.name} cannot load keys from ${target.name}, which is newer.`
+export function noWayBackWarning(source: TribNode, target: TribNode): Message {
+  return preflightMessages.noRollback(source.name, target.name)
 }
 
 async function lacksFunctions(node: TribNode): Promise<boolean> {
@@ -138,8 +139,7 @@ export async function refuseUnreadable(
   const found = await readabilityAt(node, payloads)
   if (typeof found === 'string') return found
   throw new TribRefusal('TARGET_REFUSES', [
-    `[ERR] Node ${node.name} cannot load keys of type ${found.type} from ${sourceName}: ${found.reply}`,
-    '      It is older than the source and cannot read its keys: update it, or choose another target.',
+    preflightMessages.typeUnreadable(node.name, found.type, sourceName, found.reply),
   ])
 }
 
@@ -175,10 +175,7 @@ export async function refuseUnreadableAtReplica(
 ): Promise<void> {
   const lacksModules = payloads.some(isOfModule) && ((await modulesLacking(primary, replica)) ?? []).length > 0
   if (!lacksModules && (await loadsAtReplica(replica, payloads))) return
-  throw new TribRefusal('TARGET_REFUSES', [
-    `[ERR] Replica ${replica.name} cannot load keys from ${sourceName}. It would skip them, and a failover would lose them.`,
-    `      It ${lacksModules ? 'lacks modules that its primary has' : 'is older than the source'}: update it first, or choose another target.`,
-  ])
+  throw new TribRefusal('TARGET_REFUSES', [preflightMessages.replicaCannotLoad(replica.name, sourceName, lacksModules)])
 }
 
 /** The names of the modules that the source has loaded and the target has not. Undefined if one of them doesn't say. @throws ConnectFailure */

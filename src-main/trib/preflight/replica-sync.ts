@@ -1,13 +1,16 @@
 import { ConnectFailure } from '../../client/connect-failure.ts'
+import { firstLine, type Message } from '../../shared/message.ts'
 import { keyCountOf } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
+import { preflightMessages } from '../messages/preflight.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { silentReplicas } from '../mover/replicas-word.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { FailoverStep } from '../plan/step.ts'
-import { TribRefusal } from '../refusal.ts'
+import { withoutPrefix, TribRefusal } from '../refusal.ts'
 import { missedSeconds } from '../replica-age.ts'
-import { LINK_ADVICE, readReplicaLink, replicaHolding, shardKeyCount } from '../replica-link.ts'
+import { readReplicaLink, replicaHolding, shardKeyCount } from '../replica-link.ts'
 import type { TribNode } from '../trib-node.ts'
 import { clockAhead } from './clocks.ts'
 import { weakerPersistenceWarning } from './persistence.ts'
@@ -44,10 +47,7 @@ export async function refuseUnsyncedReplica(
   context: SyncContext,
 ): Promise<void> {
   if ((context.mode ?? 'plain') !== 'plain') return refuseEmptySuccessor(replica, primary, context)
-  if (primary === undefined)
-    throw new TribRefusal('UNREACHABLE', [
-      `[ERR] The master of ${replica.name} cannot be reached. --force fails over without it, and --takeover also without the other masters.`,
-    ])
+  if (primary === undefined) throw new TribRefusal('UNREACHABLE', [preflightMessages.primaryUnreachable(replica.name)])
   let mostSyncs: number | undefined
   let downSince: number | undefined
   await waitFor(
@@ -59,10 +59,7 @@ export async function refuseUnsyncedReplica(
       if (downSince !== undefined && performance.now() - downSince > DOWN_MS) throw notSynced(link.sentence)
       const syncCount = Number((await infoOf(primary, 'stats')).get('sync_full') ?? 0)
       mostSyncs ??= syncCount + SYNCS_PER_REPLICA * (await replicaCountOf(primary))
-      if (syncCount > mostSyncs)
-        throw notSynced(
-          `Replica ${replica.name} starts to sync with its master ${primary.name} again and again, and never finishes.`,
-        )
+      if (syncCount > mostSyncs) throw notSynced(preflightMessages.syncLoops(replica.name, primary.name))
       return link.sentence
     },
     SYNC_MS,
@@ -103,7 +100,7 @@ export async function refuseUnfitReplica(
   for (const refusal of (await (mode === 'plain' ? ask() : ask().catch(unanswered))) ?? []) {
     if (refusal === undefined) continue
     if (mode === 'plain' && !(allowsEviction && refusal.code === 'TARGET_REFUSES')) throw refusal
-    onEvent({ kind: 'warning', text: refusal.lines[0]!.replace('[ERR] ', '') })
+    onEvent({ kind: 'warning', text: withoutPrefix(firstLine(refusal.parts[0]!)) })
   }
 }
 
@@ -114,14 +111,11 @@ async function unknownOpenSlot(replica: TribNode, primary: TribNode): Promise<Tr
   ) as [number[], number[]]
   const slot = open.find((one) => !known.includes(one))
   if (slot === undefined) return undefined
-  return new TribRefusal('NEEDS_FIX', [
-    `[ERR] Slot ${slot} is open at ${primary.name}, and its replica does not know that. Clients would miss the keys that have moved.`,
-    '      Resume the move or run fix first.',
-  ])
+  return new TribRefusal('NEEDS_FIX', [preflightMessages.openSlotUnknownToReplica(slot, primary.name)])
 }
 
-function notSynced(sentence: string): TribRefusal {
-  return new TribRefusal('NOT_SYNCED', [`[ERR] ${sentence}`, `      ${LINK_ADVICE}`])
+function notSynced(sentence: Message): TribRefusal {
+  return new TribRefusal('NOT_SYNCED', [tribMessages.errorWithAdvice(sentence, tribMessages.linkAdvice)])
 }
 
 async function replicaCountOf(primary: TribNode): Promise<number> {
@@ -145,25 +139,23 @@ async function refuseEmptySuccessor(
   const holding = await replicaHolding(replica)
   if (holding !== 'keys' && keyCount > 0) {
     throw new TribRefusal('NOT_SYNCED', [
-      `[ERR] Replica ${replica.name} has none of the ${keyCount} key(s) of its master, which would lose them all. Let it sync first.`,
-      `      ${LINK_ADVICE}`,
+      preflightMessages.replicaEmpty(replica.name, keyCount, tribMessages.linkAdvice),
     ])
   }
   const heldCount = keyCount > 0 ? await shardKeyCount(replica) : 0
   if (heldCount < keyCount / 2)
     throw new TribRefusal('NOT_SYNCED', [
-      `[ERR] Replica ${replica.name} has only ${heldCount} of the ${keyCount} key(s) of its master, which would lose the others. Let it sync first.`,
-      `      ${LINK_ADVICE}`,
+      preflightMessages.replicaIncomplete(replica.name, heldCount, keyCount, tribMessages.linkAdvice),
     ])
   if (link === undefined && holding === 'never-synced')
     onEvent({
       kind: 'warning',
-      text: `Replica ${replica.name} has never synced and has none of its master's keys. The master will drop them when it returns.`,
+      text: preflightMessages.neverSynced(replica.name),
     })
   else if (link !== undefined || (await hadLostLink(replica)))
     onEvent({
       kind: 'warning',
-      text: `Replica ${replica.name} is not in sync with its master. Writes that it has missed will be lost.`,
+      text: preflightMessages.notInSync(replica.name),
     })
 }
 

@@ -2,26 +2,28 @@ import type { LoadedNode } from '../cluster-view.ts'
 import { commandStatsOf, successfulCallsIn } from '../command-calls.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { serverFacts } from '../../client/server-facts.ts'
+import type { Message } from '../../shared/message.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /* Redis replicates some writes wrongly, and nothing tells whether a replica has missed any. */
 
 /** A replica that gets HPERSIST after the field's former expiry takes the field for expired. @throws ConnectFailure */
-export async function lateFieldsWarning(primary: TribNode): Promise<string | undefined> {
+export async function lateFieldsWarning(primary: TribNode): Promise<Message | undefined> {
   if (!(await wasSent(primary, ['hpersist', 'hgetex']))) return undefined
-  return `Clients have sent HPERSIST or HGETEX to ${primary.name}. A replica that was restarting or behind at the former expiry of such a field has lost it.`
+  return preflightMessages.fieldsMayBeLost(primary.name)
 }
 
 /** For a primary that is to be replaced. @throws ConnectFailure */
-export async function replicationWarnings(primary: TribNode): Promise<string[]> {
-  const vectors = `Clients have sent VADD to ${primary.name}. Those that changed an element reach a replica only in a full sync, and are lost in a failover.`
+export async function replicationWarnings(primary: TribNode): Promise<Message[]> {
+  const vectors = preflightMessages.vectorsNotReplicated(primary.name)
   return [(await wasSent(primary, ['vadd'])) ? vectors : undefined, await lateFieldsWarning(primary)].filter(
     (text) => text !== undefined,
   )
 }
 
 /** The failovers of a restart come long after its confirmation. @throws ConnectFailure */
-export async function restartWarnings({ steps }: OperationPlan, members: readonly LoadedNode[]): Promise<string[]> {
+export async function restartWarnings({ steps }: OperationPlan, members: readonly LoadedNode[]): Promise<Message[]> {
   const primaries = members.filter(
     ({ myself }) =>
       myself.slotRanges.length > 0 && steps.some((step) => step.do === 'restart' && step.nodeId === myself.nodeId),

@@ -3,8 +3,8 @@ import { infoOf } from '../import/live/info-of.ts'
 import type { MemoryGuard } from '../mover/move-meter.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { TribRefusal } from '../refusal.ts'
-import { plural } from '../../shared/plural.ts'
 import { formatDecimalBytes } from '../../shared/format.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import type { TribNode } from '../trib-node.ts'
 import { unlessGone } from '../verify/holders.ts'
 import { MAX_COMPACT_BYTES } from './encodings.ts'
@@ -17,7 +17,6 @@ const BATCHES_UNDER_WAY = 3
 const COMPACT_GROWTH = 10
 /** For keys that are larger than those so far. */
 const MARGIN = 2
-const ADVICE = '      Raise maxmemory, or allow that with --allow-eviction.'
 
 type Servers = Pick<OperationContext['nodes'], 'get' | 'nameOf'>
 
@@ -72,14 +71,14 @@ export class RoomWatch implements MemoryGuard {
       if (now === undefined) continue
       if (now.evictedCount > start.evictedCount)
         throw new TribRefusal('KEYS_MISSING', [
-          `[ERR] Verification failed: ${name} has evicted ${plural(now.evictedCount - start.evictedCount, 'key')} while it received keys.`,
-          ADVICE,
+          preflightMessages.evictedMeanwhile(name, now.evictedCount - start.evictedCount),
+          preflightMessages.raiseMaxmemory,
         ])
       const usualBytes = (MARGIN * keyCount * (start.room.freeBytes - now.room.freeBytes)) / Math.max(1, this.sentCount)
       if (RESERVE_BYTES + Math.max(mostBytes, usualBytes) <= now.room.freeBytes) continue
       throw new TribRefusal('TARGET_REFUSES', [
-        `[ERR] Node ${name} has only ${formatDecimalBytes(now.room.freeBytes)} left under maxmemory, and would evict keys for the next ones (${now.room.policy}).`,
-        ADVICE,
+        preflightMessages.wouldEvictNext(name, formatDecimalBytes(now.room.freeBytes), now.room.policy),
+        preflightMessages.raiseMaxmemory,
       ])
     }
     this.sentCount += keyCount

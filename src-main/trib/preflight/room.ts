@@ -5,6 +5,9 @@ import { sampleNames } from '../key-sample.ts'
 import { datasetBytes, keySizes, mayMeasureKeys } from '../mover/key-sizes.ts'
 import { refuseStopped, TribRefusal } from '../refusal.ts'
 import { formatDecimalBytes } from '../../shared/format.ts'
+import type { Message } from '../../shared/message.ts'
+import { preflightMessages } from '../messages/preflight.ts'
+import { tribMessages } from '../messages/trib.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** How much more a node may hold. */
@@ -60,25 +63,25 @@ export async function smallestReplica(
 }
 
 /** A warning if this user may not ask a node how much room it has. @throws ConnectFailure */
-export async function unknownRoom(node: TribNode): Promise<string | undefined> {
-  return (await memoryFacts(node)) === undefined
-    ? `This user may not ask ${node.name} how much room it has. If it is full and evicts, keys will be lost.`
-    : undefined
+export async function unknownRoom(node: TribNode): Promise<Message | undefined> {
+  return (await memoryFacts(node)) === undefined ? preflightMessages.roomUnknown(node.name) : undefined
 }
 
 /** A warning if one key of the source might be larger than all the room of a target that evicts. @throws ConnectFailure */
-export async function unmeasuredWarning(source: TribNode, targetName: string, room: Room): Promise<string | undefined> {
+export async function unmeasuredWarning(
+  source: TribNode,
+  targetName: string,
+  room: Room,
+): Promise<Message | undefined> {
   if (!room.evicts || (await keysToMeasure(source, room.freeBytes)) === SAMPLE_KEYS || (await mayMeasureKeys(source)))
     return undefined
-  return `This user may not measure keys at ${source.name} (MEMORY USAGE). If one that is no string is larger than the room at ${targetName}, that node evicts keys.`
+  return preflightMessages.sizesUnknown(source.name, targetName)
 }
 
 /** A warning for a node that has no room even for trib's connections and the packets of a move. @throws ConnectFailure */
-export async function fullNodeWarning(node: TribNode): Promise<string | undefined> {
+export async function fullNodeWarning(node: TribNode): Promise<Message | undefined> {
   const room = await roomAt(node)
-  return room?.evicts === true && room.freeBytes < RESERVE_BYTES
-    ? `${node.name} is full, and may evict keys for the buffers and statistics of trib's commands, also in a dry run.`
-    : undefined
+  return room?.evicts === true && room.freeBytes < RESERVE_BYTES ? preflightMessages.alreadyFull(node.name) : undefined
 }
 
 /** By the names of INFO memory. */
@@ -149,12 +152,10 @@ export function refuseWithoutRoom(
   room: Room,
   sizeBytes: number,
   allowsEviction: boolean,
-): string | undefined {
+): Message | undefined {
   if (sizeBytes <= room.freeBytes) return undefined
-  const lack = `Node ${name} has ${formatDecimalBytes(room.freeBytes)} left under maxmemory, and would get about ${formatDecimalBytes(sizeBytes)}.`
-  if (room.evicts && allowsEviction) return `${lack} It will evict keys (${room.policy}).`
-  const advice = room.evicts
-    ? `It would evict keys (${room.policy}). Raise maxmemory, or allow that with --allow-eviction.`
-    : 'Raise maxmemory, free some memory, or send it fewer keys.'
-  throw new TribRefusal('TARGET_REFUSES', [`[ERR] ${lack}`, `      ${advice}`])
+  const lack = preflightMessages.lacksRoom(name, formatDecimalBytes(room.freeBytes), formatDecimalBytes(sizeBytes))
+  if (room.evicts && allowsEviction) return preflightMessages.willEvict(lack, room.policy)
+  const advice = room.evicts ? preflightMessages.wouldEvict(room.policy) : preflightMessages.makeRoom
+  throw new TribRefusal('TARGET_REFUSES', [tribMessages.errorWithAdvice(lack, advice)])
 }

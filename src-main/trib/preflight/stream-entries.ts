@@ -6,8 +6,9 @@ import { fieldMap } from '../../client/commands/key-spec.ts'
 import { scanNode } from '../../client/scan.ts'
 import { countCalls } from '../command-calls.ts'
 import { TribRefusal } from '../refusal.ts'
-import { RESYNC_ADVICE } from '../replica-link.ts'
 import { serverFacts } from '../../client/server-facts.ts'
+import { preflightMessages } from '../messages/preflight.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
 
@@ -40,8 +41,7 @@ export async function lackOfEntries(replica: TribNode, primary: TribNode): Promi
   }
   if (keys.length === 0) return undefined
   return new TribRefusal('NOT_SYNCED', [
-    `[ERR] Replica ${replica.name} lacks entries of stream ${keyText(keys[0]!)}, although it is connected.`,
-    `      Stop the clients that send XADD with IDMP. ${RESYNC_ADVICE}`,
+    preflightMessages.streamEntriesLacking(replica.name, keyText(keys[0]!), tribMessages.resyncAdvice),
   ])
 }
 

@@ -4,8 +4,10 @@ import { keyCountOf } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { settingOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
-import { RESYNC_ADVICE, skippedCommands } from '../replica-link.ts'
+import { skippedCommands } from '../replica-link.ts'
 import { formatDecimalBytes } from '../../shared/format.ts'
+import { preflightMessages } from '../messages/preflight.ts'
+import { tribMessages } from '../messages/trib.ts'
 import type { TribNode } from '../trib-node.ts'
 import { roomAt, unknownRoom } from './room.ts'
 
@@ -27,12 +29,11 @@ export async function divergenceOf(replica: TribNode, primary: TribNode): Promis
   const lackingCount = await surelyLacking(replica, primary)
   if (lackingCount > 0)
     return new TribRefusal('NOT_SYNCED', [
-      `[ERR] Replica ${replica.name} lacks at least ${lackingCount} key(s) of its master, although it is connected.`,
-      `      ${RESYNC_ADVICE}`,
+      preflightMessages.replicaLacksKeys(replica.name, lackingCount, tribMessages.resyncAdvice),
     ])
   const sentence = await skippedCommands(replica)
   if (sentence === undefined) return undefined
-  return new TribRefusal('NOT_SYNCED', [`[ERR] ${sentence}`, `      ${RESYNC_ADVICE}`])
+  return new TribRefusal('NOT_SYNCED', [tribMessages.errorWithAdvice(sentence, tribMessages.resyncAdvice)])
 }
 
 /** While clients write, only looks at which the two are close show a small lack. One that finds none ends the search. */
@@ -86,20 +87,14 @@ export async function lackOfRoom(replica: TribNode, primary: TribNode | undefine
   const [own, theirs] = await Promise.all([roomAt(replica), primary && roomAt(primary)])
   if (own === undefined) {
     const unknown = await unknownRoom(replica)
-    return unknown === undefined
-      ? undefined
-      : new TribRefusal('TARGET_REFUSES', [
-          `[ERR] ${unknown}`,
-          '      Give a user who may run INFO, or take that risk with --allow-eviction.',
-        ])
+    return unknown === undefined ? undefined : new TribRefusal('TARGET_REFUSES', [preflightMessages.needsInfo(unknown)])
   }
   const isAlike =
     theirs !== undefined && own.evicts === theirs.evicts && theirs.freeBytes <= theirs.limitBytes * FULL_SHARE
   if (own.excessBytes <= (isAlike ? own.limitBytes * FULL_SHARE : 0)) return undefined
-  const effect = own.evicts ? `evict keys (${own.policy})` : 'refuse writes'
+  const effect = own.evicts ? preflightMessages.evictKeys(own.policy) : preflightMessages.refuseWrites
   return new TribRefusal('TARGET_REFUSES', [
-    `[ERR] Replica ${replica.name} holds more than its maxmemory of ${formatDecimalBytes(own.limitBytes)}. As a master it would ${effect}.`,
-    `      Raise its maxmemory${own.evicts ? ', or allow that with --allow-eviction' : ''}.`,
+    preflightMessages.replicaOverLimit(replica.name, formatDecimalBytes(own.limitBytes), effect, own.evicts),
   ])
 }
 
@@ -109,7 +104,6 @@ export async function evictionsOf(replica: TribNode): Promise<TribRefusal | unde
   const count = Number((await infoOf(replica, 'stats')).get('evicted_keys') ?? 0)
   if (count === 0) return undefined
   return new TribRefusal('TARGET_REFUSES', [
-    `[ERR] Replica ${replica.name} has evicted ${count} key(s) by itself (replica-ignore-maxmemory no), and may not hold all its master's data.`,
-    `      ${RESYNC_ADVICE} Or allow that with --allow-eviction.`,
+    preflightMessages.replicaEvicted(replica.name, count, tribMessages.resyncAdvice),
   ])
 }

@@ -1,5 +1,7 @@
+import type { Message } from '../../shared/message.ts'
 import type { LoadedNode } from '../cluster-view.ts'
 import { infoOf } from '../import/live/info-of.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import { refuseTarget } from '../mover/target-probe.ts'
 import { settingOf } from '../node-settings.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
@@ -29,10 +31,7 @@ export async function lackOfDisk(replica: TribNode): Promise<TribRefusal | undef
   const isStoppedByAof = info.get('aof_enabled') === '1' && info.get('aof_last_write_status') === 'err'
   if (!isStoppedByRdb && !isStoppedByAof && !(reply.type === 'error' && reply.message.startsWith('MISCONF')))
     return undefined
-  return new TribRefusal('NOT_SYNCED', [
-    `[ERR] Replica ${replica.name} cannot save to its disk. As a master it would refuse writes (MISCONF).`,
-    '      Its log has the cause. Fix that, and send it BGSAVE.',
-  ])
+  return new TribRefusal('NOT_SYNCED', [preflightMessages.replicaCannotSave(replica.name)])
 }
 
 interface ReplicaNeed {
@@ -59,10 +58,10 @@ export async function replicasToWrite(node: TribNode): Promise<ReplicaNeed | und
 export async function tooFewReplicasWarnings(
   { steps }: OperationPlan,
   members: readonly LoadedNode[],
-): Promise<string[]> {
+): Promise<Message[]> {
   const leavingIds = leavingIdsOf(steps)
   const pausingIds = new Set(steps.flatMap((step) => (step.do === 'restart' ? [step.nodeId] : [])))
-  const warnings: string[] = []
+  const warnings: Message[] = []
   for (const {
     node,
     myself: { nodeId, slotRanges },
@@ -73,15 +72,9 @@ export async function tooFewReplicasWarnings(
     const needs =
       awayCount === 0 || slotRanges.length === 0 || leavingIds.has(nodeId) ? undefined : await replicasToWrite(node)
     if (needs === undefined || replicaIds.length - awayCount >= needs.neededCount) continue
-    const when = leavingCount > 0 ? 'afterwards' : 'during each restart'
-    if (needs.isAssumed)
-      warnings.push(
-        `The shard of ${node.name} may refuse writes ${when}: this user may not read min-replicas-to-write.`,
-      )
-    else
-      warnings.push(
-        `The shard of ${node.name} will refuse writes ${when}: min-replicas-to-write is ${needs.neededCount}.`,
-      )
+    const when = leavingCount > 0 ? preflightMessages.afterwards : preflightMessages.duringEachRestart
+    if (needs.isAssumed) warnings.push(preflightMessages.shardMayRefuseWrites(node.name, when))
+    else warnings.push(preflightMessages.shardRefusesWrites(node.name, when, needs.neededCount))
   }
   return warnings
 }

@@ -1,6 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { replyBytes } from '../../resp/reply-value.ts'
+import type { Message } from '../../shared/message.ts'
 import { countCalls } from '../command-calls.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 
@@ -16,10 +18,8 @@ const POLL_MS = 5
 const WAITING = / flags=\w*b\w* .* cmd=vadd /i
 
 /** Why slots must not leave this node by an atomic migration, if so. Counters don't tell whether CAS was given. @throws ConnectFailure */
-export async function threadedWritesObstacle(source: TribNode): Promise<string | undefined> {
-  return (await mayGetThem(source))
-    ? `Clients have sent VADD to ${source.name}. An atomic migration drops those that change an element, and CAS can crash it.`
-    : undefined
+export async function threadedWritesObstacle(source: TribNode): Promise<Message | undefined> {
+  return (await mayGetThem(source)) ? preflightMessages.vaddSent(source.name) : undefined
 }
 
 /**
@@ -28,10 +28,7 @@ export async function threadedWritesObstacle(source: TribNode): Promise<string |
  */
 export async function refuseThreadedWrites(node: TribNode): Promise<void> {
   if (!(await mayGetThem(node)) || !(await areRunning(node))) return
-  throw new TribRefusal('MOVE_FAILED', [
-    `[ERR] Clients send VADD to ${node.name}. With CAS, that loses elements of keys that move, and crashes the server when it has to pause writes.`,
-    '      Stop these clients first, or let them leave out CAS.',
-  ])
+  throw new TribRefusal('MOVE_FAILED', [preflightMessages.vaddWithCas(node.name)])
 }
 
 async function mayGetThem(node: TribNode): Promise<boolean> {

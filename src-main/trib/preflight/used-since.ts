@@ -2,6 +2,7 @@ import type { LoadedNode } from '../cluster-view.ts'
 import type { JournalState } from '../operation/journal-record.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { rangesOf, slotsOf, rangesText } from '../../shared/slots.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseLosingNode } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -28,9 +29,7 @@ export function refuseMergingClusters(views: readonly LoadedNode[]): void {
       served.some(([from, to]) => from <= last && first <= to)
     const rival = [...owners.values()].find(({ line }) => !knownIds.has(line.nodeId) && line.slotRanges.some(overlaps))
     if (rival !== undefined)
-      throw new TribRefusal('NOT_EMPTY', [
-        `[ERR] ${node.name} and ${rival.seenBy.name} are in different clusters by now. If they met, primaries would drop their keys.`,
-      ])
+      throw new TribRefusal('NOT_EMPTY', [preflightMessages.differentClusters(node.name, rival.seenBy.name)])
   }
 }
 
@@ -43,8 +42,7 @@ export async function refuseServingNode(node: TribNode, comingBack: ReadonlySet<
   const slots = slotsOf((await node.view()).myself.slotRanges).filter((slot) => !comingBack.has(slot))
   if (slots.length === 0) return
   throw new TribRefusal('NODE_HAS_SLOTS', [
-    `[ERR] Node ${node.name} has got slots since this was planned, so it stays in the cluster: ${rangesText(rangesOf(slots.sort((a, b) => a - b)))}`,
-    '      slotscope trib del-node --drain moves them away, and removes it.',
+    preflightMessages.gotSlots(node.name, rangesText(rangesOf(slots.sort((a, b) => a - b)))),
   ])
 }
 

@@ -7,6 +7,8 @@ import type { Step } from '../plan/step.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { connectAll, type TribNode } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
+import type { Message } from '../../shared/message.ts'
+import { preflightMessages } from '../messages/preflight.ts'
 
 /** Their rules, by name. */
 export type Users = ReadonlyMap<Bytes, string>
@@ -30,7 +32,7 @@ export async function preflightUsers(
   { steps, nodes }: OperationPlan,
   view: ClusterView,
   access: NodeAccess,
-): Promise<string[]> {
+): Promise<Message[]> {
   const members = new Map(view.loaded.map(({ myself, node }) => [myself.nodeId, node]))
   const joiningIds = new Set(steps.flatMap((step) => (step.do === 'meet' ? (step.newcomerIds ?? []) : [])))
   const joining = nodes.filter(({ nodeId }) => joiningIds.has(nodeId) && !members.has(nodeId))
@@ -75,7 +77,7 @@ function transfersOf(step: Step): Transfer[] {
 async function differentAtTargets(
   transfers: readonly Transfer[],
   nodes: ReadonlyMap<string, TribNode>,
-): Promise<string[]> {
+): Promise<Message[]> {
   const known = transfers.filter(({ sourceId, targetId }) => nodes.has(sourceId) && nodes.has(targetId))
   const found = await Promise.all(
     known.map(
@@ -92,34 +94,28 @@ async function differentAtTargets(
 }
 
 /** A node that has always been a primary never needed to log in at another. */
-async function lackOfLogin(primary: TribNode | undefined, successor: TribNode): Promise<string[]> {
+async function lackOfLogin(primary: TribNode | undefined, successor: TribNode): Promise<Message[]> {
   if (
     primary === undefined ||
     ((await settingOf(successor, 'masterauth')) ?? '') === '' ||
     (await settingOf(primary, 'masterauth')) !== ''
   )
     return []
-  return [
-    `${primary.name} has no masterauth, unlike ${successor.name}. It may be unable to follow that node afterwards, which leaves the shard without a replica.`,
-  ]
+  return [preflightMessages.noMasterauth(primary.name, successor.name)]
 }
 
 /** A warning for each node whose users are not those of `model`. None if this user may list them at neither. @throws ConnectFailure */
-export async function differentUsers(model: TribNode, nodes: readonly TribNode[]): Promise<string[]> {
+export async function differentUsers(model: TribNode, nodes: readonly TribNode[]): Promise<Message[]> {
   if (nodes.length === 0) return []
   const [wanted, ...found] = await Promise.all([model, ...nodes].map(usersOf))
   return nodes.flatMap((node, i) => {
     const own = found[i]
     if (wanted === undefined || own === undefined)
-      return wanted === own
-        ? []
-        : [`This user may list the ACL users of only one of ${node.name} and ${model.name}, so they are not the same.`]
+      return wanted === own ? [] : [preflightMessages.usersListedByOne(node.name, model.name)]
     const names = changedUsers(wanted, own)
     return names.length === 0
       ? []
-      : [
-          `These ACL users differ between ${node.name} and ${model.name}: ${names.map(keyText).join(', ')}. Nodes don't share users, so clients may be refused there, or get more rights.`,
-        ]
+      : [preflightMessages.usersDiffer(node.name, model.name, names.map(keyText).join(', '))]
   })
 }
 

@@ -1,3 +1,4 @@
+import { stepMessages } from '../messages/step.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { Step } from '../plan/step.ts'
@@ -27,8 +28,7 @@ async function retryWhileLoading<T>(context: StepContext, act: () => Promise<T>)
         return undefined
       } catch (error) {
         const refusal = asRefusal(error)
-        if (refusal instanceof TribRefusal && /\bLOADING /.test(refusal.message))
-          return 'A node is still loading its data.'
+        if (refusal instanceof TribRefusal && /\bLOADING /.test(refusal.message)) return stepMessages.someNodeLoading
         throw error
       }
     },

@@ -1,3 +1,4 @@
+import { stepMessages } from '../messages/step.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 
@@ -63,9 +64,7 @@ async function firstBan(
       const { ban, knows } = await look()
       const mayBeHidden = memberIds.some((memberId) => newcomerIds.some((newcomerId) => knows(memberId, newcomerId)))
       found = ban
-      return ban === undefined && mayBeHidden && ++looks < LOOKS_FOR_HIDDEN_BANS
-        ? 'A MEET may still be on its way.'
-        : undefined
+      return ban === undefined && mayBeHidden && ++looks < LOOKS_FOR_HIDDEN_BANS ? stepMessages.meetUnderWay : undefined
     },
     Infinity,
     POLL_MS,

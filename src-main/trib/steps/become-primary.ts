@@ -1,3 +1,4 @@
+import { stepMessages } from '../messages/step.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import { shardTwinOf } from '../shard-ids.ts'
 import { meetEverybody, waitUntilKnown } from './meeting.ts'
@@ -20,9 +21,7 @@ export async function doubtSharedShardId(
 ): Promise<void> {
   const [node, receiver] = await nodes.all([nodeId, receiverId])
   if ((await shardTwinOf(node!, [receiver!])) === undefined) return
-  verification?.doubtForGood(
-    `${node!.name} has kept the shard id of ${receiver!.name}, so CLUSTER SHARDS shows them as one. If your clients use that command, remove it with trib shrink, and add it again.`,
-  )
+  verification?.doubtForGood(stepMessages.keptShardId(node!.name, receiver!.name))
 }
 
 /**

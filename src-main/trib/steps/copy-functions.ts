@@ -1,6 +1,7 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import type { TribListener } from '../event.ts'
 import { librariesOf, loadLibrary, notIn } from '../function-libraries.ts'
+import { stepMessages } from '../messages/step.ts'
 import type { NodePool } from '../operation/node-pool.ts'
 import type { StepSpec } from '../operation/operation-context.ts'
 import type { CopyFunctionsStep } from '../plan/step.ts'
@@ -29,15 +30,11 @@ export const copyFunctions: StepSpec<CopyFunctionsStep> = {
     if ('unsupported' in present) {
       if (wanted.size === 0) return
       throw new TribRefusal('COMMAND_FAILED', [
-        `[ERR] New node ${target.name} has no functions (${present.unsupported}), and the cluster uses some: ${[...wanted.keys()].join(', ')}.`,
-        '      Give it the version of the other nodes, or delete the functions (FUNCTION DELETE) if nobody calls them.',
+        stepMessages.noFunctions(target.name, present.unsupported, [...wanted.keys()].join(', ')),
       ])
     }
     // If this step is repeated after a crash, the same functions are there already.
-    if (notIn(present, wanted).length > 0)
-      throw new TribRefusal('NOT_EMPTY', [
-        `[ERR] New node ${target.name} already contains functions and can not be added to the cluster. Use FUNCTION FLUSH and try again.`,
-      ])
+    if (notIn(present, wanted).length > 0) throw new TribRefusal('NOT_EMPTY', [stepMessages.hasFunctions(target.name)])
     const missing = notIn(wanted, present)
     if (missing.length === 0) return
     onEvent({ kind: 'step', text: `Send FUNCTION LOAD to ${target.name}` })
@@ -73,7 +70,7 @@ async function clusterLibraries(
       else if (all.get(name) !== code)
         onEvent({
           kind: 'warning',
-          text: `${nodes.nameOf(nodeId)} has other code for function library ${keyText(name)} than ${nodes.nameOf(targetId)} gets.`,
+          text: stepMessages.libraryDiffers(nodes.nameOf(nodeId), keyText(name), nodes.nameOf(targetId)),
         })
     }
   }
@@ -83,8 +80,5 @@ async function clusterLibraries(
 async function load(node: TribNode, name: Bytes, code: Bytes): Promise<void> {
   const refusal = await loadLibrary(node, code)
   if (refusal === undefined) return
-  throw new TribRefusal('COMMAND_FAILED', [
-    `[ERR] New node ${node.name} cannot take the cluster's function library ${name}: ${refusal}`,
-    '      Give the node the version of the others, or delete the library (FUNCTION DELETE) if nobody calls it.',
-  ])
+  throw new TribRefusal('COMMAND_FAILED', [stepMessages.libraryRefused(node.name, name, refusal)])
 }

@@ -1,4 +1,5 @@
 import { infoOf } from '../import/live/info-of.ts'
+import { stepMessages } from '../messages/step.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import { TribRefusal } from '../refusal.ts'
 import { skippedCommands } from '../replica-link.ts'
@@ -34,7 +35,7 @@ export class DivergenceWatch {
       this.found = { primaryId, syncs: await this.syncsAt(primaryId) }
       this.context.onEvent({
         kind: 'warning',
-        text: `${sentence} Start it without its RDB and AOF files, so that it syncs in full.`,
+        text: stepMessages.startWithoutFiles(sentence),
       })
     })
   }
@@ -46,12 +47,9 @@ export class DivergenceWatch {
     // A primary does not say whose syncs it counts. Beside a partial one, the full one may have been another replica's.
     if (now.fullCount > before.fullCount && now.partialCount === before.partialCount) return
     const came = now.fullCount > before.fullCount ? 'may have come' : 'came'
-    const text = `Replica ${this.replica.name} had failed to run commands of its master, and ${came} back without a full sync. It may have wrong values.`
+    const text = stepMessages.backWithoutFullSync(this.replica.name, came)
     this.context.verification?.doubtForGood(text)
-    throw new TribRefusal('NOT_SYNCED', [
-      `[ERR] ${text}`,
-      '      Restart it once more without its RDB and AOF files, and resume only then.',
-    ])
+    throw new TribRefusal('NOT_SYNCED', [stepMessages.restartWithoutFiles(text)])
   }
 
   private async syncsAt(primaryId: string): Promise<SyncCounts> {

@@ -11,6 +11,8 @@ import { replicaHolding } from '../replica-link.ts'
 import { refuseLosingRivals, refuseLosingStrays } from '../safe-deletion.ts'
 import type { NodeView, TribNode } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
+import type { Message } from '../../shared/message.ts'
+import { stepMessages } from '../messages/step.ts'
 import { shardMembers } from '../verify/holders.ts'
 import { waitOutOldVotes } from './old-votes.ts'
 
@@ -39,7 +41,7 @@ async function refuseOtherShard({ nodeId, primaryId }: FailoverStep, { nodes }: 
   )
     return
   throw new TribRefusal('BAD_PLAN', [
-    `[ERR] The cluster has changed since the plan was made: ${nodes.nameOf(nodeId)} is a replica of ${nodes.nameOf(presentId)} now. Plan again.`,
+    stepMessages.primaryChangedSincePlan(nodes.nameOf(nodeId), nodes.nameOf(presentId)),
   ])
 }
 
@@ -56,7 +58,7 @@ async function promote(nodeId: string, mode: Mode, context: StepContext): Promis
         await askToTakeOver(node, mode, context)
         askedAt = performance.now()
       }
-      return `${node.name} is not a primary yet.`
+      return stepMessages.notPrimaryYet(node.name)
     },
     FAILOVER_TIMEOUT_MS,
   )
@@ -66,10 +68,7 @@ async function begin(node: TribNode, mode: Mode, context: StepContext): Promise<
   if (mode === 'plain') await waitOutOldVotes(node, context)
   if (mode !== 'takeover') await waitFor(context, () => lackOfRecognition(node, mode, context), FAILOVER_TIMEOUT_MS)
   await askToTakeOver(node, mode, context)
-  if (mode !== 'plain')
-    context.verification?.doubt(
-      `${node.name} has not waited for its master. Writes that it had not got are lost, and no count shows those that changed a value.`,
-    )
+  if (mode !== 'plain') context.verification?.doubt(stepMessages.didNotWait(node.name))
 }
 
 /** A replica that has counted old votes, or has taken over without knowing the last epoch, is a primary only until the others correct it. */
@@ -77,7 +76,7 @@ async function lackOfEpoch(
   node: TribNode,
   myself: NodeView['myself'],
   { nodes, verification }: StepContext,
-): Promise<string | undefined> {
+): Promise<Message | undefined> {
   const slot = myself.slotRanges[0]?.[0]
   if (slot === undefined) return undefined
   const others = nodes.members.map(({ nodeId }) => nodeId).filter((nodeId) => nodeId !== myself.nodeId)
@@ -90,10 +89,8 @@ async function lackOfEpoch(
         slotRanges.some(([first, last]) => first <= slot && slot <= last),
     )
   if (rival === undefined) return undefined
-  verification?.doubtForGood(
-    `${node.name} became a master without a higher epoch. Writes that it took then may be lost.`,
-  )
-  return `${nodes.nameOf(rival.nodeId)} still has the slots of ${node.name}.`
+  verification?.doubtForGood(stepMessages.epochNotRaised(node.name))
+  return stepMessages.stillHasSlots(nodes.nameOf(rival.nodeId), node.name)
 }
 
 async function askToTakeOver(node: TribNode, mode: Mode, context: StepContext): Promise<void> {
@@ -102,7 +99,7 @@ async function askToTakeOver(node: TribNode, mode: Mode, context: StepContext): 
   const [primary] = await Promise.allSettled([context.nodes.get(primaryId)])
   await refuseUnfitSuccessor(node, primary.status === 'fulfilled' ? primary.value : undefined, mode, context)
   if (mode === 'plain' && primary.status === 'fulfilled' && (await lateFieldsWarning(primary.value)) !== undefined)
-    context.verification?.doubtForGood(`${node.name} may lack fields of hashes that clients had made permanent.`)
+    context.verification?.doubtForGood(stepMessages.mayLackFields(node.name))
   // Keys of foreign slots can only be moved to their owners while the primary answers, so the other modes don't check.
   if (mode === 'plain') await refuseLosingStrays(node)
   await refuseLosingRivals(node, await context.nodes.othersThan(node))
@@ -158,7 +155,7 @@ async function connectToPrimaryOf(replica: TribNode, access: NodeAccess): Promis
  * A primary ignores the request of a node that it doesn't know as its replica, and the others refuse it their votes. News of a new replica
  * takes up to half a node timeout, and after a lost election the next one has to wait for four.
  */
-async function lackOfRecognition(replica: TribNode, mode: Mode, { nodes }: StepContext): Promise<string | undefined> {
+async function lackOfRecognition(replica: TribNode, mode: Mode, { nodes }: StepContext): Promise<Message | undefined> {
   const { nodeId, primaryId } = (await replica.view()).myself
   if (primaryId === undefined) return undefined
   const asked = await Promise.allSettled((await nodes.othersThan(replica)).map((other) => other.view()))
@@ -172,9 +169,7 @@ async function lackOfRecognition(replica: TribNode, mode: Mode, { nodes }: StepC
   const first =
     unaware.find(({ myself }) => mode === 'plain' && myself.nodeId === primaryId) ??
     (lacksVotes ? unawareVoters[0] : undefined)
-  return first === undefined
-    ? undefined
-    : `${nodes.nameOf(first.myself.nodeId)} does not know yet that ${replica.name} is a replica.`
+  return first === undefined ? undefined : stepMessages.replicaUnknown(nodes.nameOf(first.myself.nodeId), replica.name)
 }
 
 async function isPrimary(node: TribNode): Promise<boolean> {

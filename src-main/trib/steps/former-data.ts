@@ -1,5 +1,6 @@
 import { keyCountOf } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
+import { stepMessages } from '../messages/step.ts'
 import { settingOf } from '../node-settings.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
@@ -29,7 +30,7 @@ export async function clearFormerData(node: TribNode, context: Context): Promise
   if (isFlushed || isRewritten || aofEnabled === '0' || (await settingOf(node, 'appendonly')) === 'no') return
   context.onEvent({
     kind: 'warning',
-    text: `The AOF of ${node.name}, if it has one, may still have keys from before its reset. Send it BGREWRITEAOF before it restarts.`,
+    text: stepMessages.oldAof(node.name),
   })
 }
 
@@ -44,7 +45,7 @@ async function replaceRdbFile(node: TribNode, { onEvent }: Context): Promise<voi
   if (((await settingOf(node, 'save')) ?? '') !== '' || (await node.send(['SAVE'])).type !== 'error') return
   onEvent({
     kind: 'warning',
-    text: `The RDB file of ${node.name}, if it has one, may still have keys from before its reset. Delete it before the node restarts.`,
+    text: stepMessages.oldRdb(node.name),
   })
 }
 
@@ -55,7 +56,7 @@ async function rewriteAof(node: TribNode, context: Context): Promise<boolean> {
     return info.get('aof_rewrite_in_progress') === '1' || info.get('aof_rewrite_scheduled') === '1'
   }
   const waitForRewrite = (): Promise<void> =>
-    waitFor(context, async () => ((await isBusy()) ? `${node.name} is rewriting its AOF.` : undefined))
+    waitFor(context, async () => ((await isBusy()) ? stepMessages.rewritingAof(node.name) : undefined))
   await waitForRewrite()
   const isStarted = (await node.send(['BGREWRITEAOF'])).type !== 'error'
   await waitForRewrite()

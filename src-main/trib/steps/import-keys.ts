@@ -2,7 +2,7 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { least } from '../../shared/extremes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { formatAddress } from '../../shared/address.ts'
-import { plural } from '../../shared/plural.ts'
+import type { Message } from '../../shared/message.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { overwrittenByImport, type OverwrittenValues } from '../backup/overwritten-values.ts'
 import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
@@ -23,9 +23,10 @@ import {
   stayingLibrariesWarning,
 } from '../import/restore-overwritten.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
-import { promotedReplicas, rivalWarning } from '../import/source-replicas.ts'
+import { promotedReplicas } from '../import/source-replicas.ts'
 import { checkSameSource, sourceFacts } from '../import/same-source.ts'
 import { RecentKeys, scanKeys } from '../key-scan.ts'
+import { importMessages } from '../messages/import.ts'
 import { keySizes } from '../mover/key-sizes.ts'
 import { briefPortions } from '../mover/brief-portions.ts'
 import { FailoverGuard } from '../mover/failover-guard.ts'
@@ -68,10 +69,8 @@ export const importKeys: StepSpec<ImportKeysStep> = {
   },
   async undo(step, context) {
     if (step.copy || step.movedKeysPath === undefined) {
-      const why = step.copy
-        ? 'Clients may have changed the copies in the cluster, so they stay'
-        : 'There is no record of which keys this import has moved, so they stay in the cluster'
-      context.onEvent({ kind: 'warning', text: `${why}; ${formatAddress(step)} is left as it is.` })
+      const why = step.copy ? importMessages.copiesMayHaveChanged : importMessages.noRecord
+      context.onEvent({ kind: 'warning', text: importMessages.sourceLeftAlone(why, formatAddress(step)) })
       overwrittenByImport(context)?.tellLeft(context)
       return
     }
@@ -201,9 +200,7 @@ class ImportRun {
       for (const key of keys) if (!present.has(key)) absent.add(key)
     }
     if (absent.size > 0)
-      verification.refuseAbsent(
-        `A master was restarted or replaced, and the cluster lacks ${plural(absent.size, 'key')} that had arrived: ${namesOf(absent, absent.size)}. Unless they have expired or were deleted, the cluster has lost them.`,
-      )
+      verification.refuseAbsent(importMessages.arrivedKeysGone(absent.size, namesOf(absent, absent.size)))
   }
 
   /** DBSIZE alone would also count keys that have expired. */
@@ -212,19 +209,16 @@ class ImportRun {
     for await (const keys of scanKeys(source)) {
       if (keys.length === 0) continue
       return context.verification?.doubt(
-        `${source.name} still has ${plural(await source.databaseSize(), 'key')}, such as ${keyText(keys[0]!)}: clients have written there meanwhile. Stop them and import again, or use --live.`,
+        importMessages.sourceStillWritten(source.name, await source.databaseSize(), keyText(keys[0]!)),
       )
     }
   }
 
   private async doubtStaleSource(): Promise<void> {
     const status = (await infoOf(this.source, 'replication')).get('master_link_status')
-    if (status === 'down')
-      this.context.verification?.doubt(
-        `${this.source.name} is a replica whose link is down, so its keys may be old. Import from its master.`,
-      )
+    if (status === 'down') this.context.verification?.doubt(importMessages.sourceLinkDown(this.source.name))
     for (const name of await promotedReplicas(this.source, this.step.replicas ?? [], this.context.sourceAccess ?? {}))
-      this.context.verification?.doubt(rivalWarning(name))
+      this.context.verification?.doubt(importMessages.secondPrimary(name))
   }
 
   /** Loads the function libraries, and lets the verification read the source. */
@@ -323,7 +317,7 @@ class ImportRun {
     this.context.meter.keysMoved(keys.length)
     const refused = replies.find((reply) => reply.type === 'error' && isLoginRefused(reply.message))
     if (refused?.type === 'error')
-      throw new TribRefusal('MOVE_FAILED', [`[ERR] The cluster refuses the password: ${serverWords(refused.message)}`])
+      throw new TribRefusal('MOVE_FAILED', [importMessages.passwordRefused(serverWords(refused.message))])
   }
 
   /** @returns the source's reply for each key */
@@ -391,7 +385,7 @@ class ImportRun {
             migrateCommand({ target: nodes.planOf(ownerId), keys: [key], timeoutMs, ...how, credentials }),
             settings.migrateTimeoutMs * 2,
           ),
-        advice: 'Use --live, which copies the keys through this machine.',
+        advice: importMessages.useLive,
       })
       if (isReached) this.reachedIds.add(ownerId)
       if (!isReached || !isBusy(reply)) replies.set(key, reply)
@@ -414,14 +408,13 @@ class ImportRun {
     if (first === undefined) return
     const hasBusyKeys = this.failures.some(({ message }) => message.includes('BUSYKEY'))
     throw new TribRefusal('MOVE_FAILED', [
-      `[ERR] ${this.failures.length} of ${keyCount} keys were not imported; the first: ${keyText(first.key)}: ${first.message}`,
+      importMessages.keysNotImported(this.failures.length, keyCount, keyText(first.key), first.message),
       ...(hasBusyKeys ? [this.adviceOnBusy()] : []),
     ])
   }
 
-  private adviceOnBusy(): string {
-    if (!this.step.replace && !this.context.settings.replace)
-      return '      Keys that are in the cluster already stay as they are there; --replace overwrites them.'
-    return '      They may have arrived before the import was interrupted, and clients have changed them since: delete each of them at the server or in the cluster.'
+  private adviceOnBusy(): Message {
+    if (!this.step.replace && !this.context.settings.replace) return importMessages.presentKeysStay
+    return importMessages.mayHaveArrived
   }
 }

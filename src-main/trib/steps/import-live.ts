@@ -2,16 +2,21 @@ import { existsSync } from 'node:fs'
 import { TribNode } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
 import { formatAddress } from '../../shared/address.ts'
+import { errorText } from '../../shared/error.ts'
+import type { Message } from '../../shared/message.ts'
+import { sharedMessages } from '../../shared/messages.ts'
 import { CopyRecord, removeCopyRecord } from '../import/live/copy-record.ts'
 import type { SourceAccess } from '../import/live/find-source.ts'
 import { LiveImport } from '../import/live/live-import.ts'
 import { LiveSource } from '../import/live/live-source.ts'
-import { stoppedImportWarning, switchedLines, type SwitchedEnd } from '../import/live/live-words.ts'
+import { switchedLines, type SwitchedEnd } from '../import/live/live-words.ts'
 import { byServer, isReliedOn, restoreSettings, unlockFile } from '../import/live/source-lock.ts'
 import { SwitchOverCue } from '../import/live/switch-over-cue.ts'
 import { TakeBack } from '../import/live/take-back.ts'
 import { isClusterNode } from '../import/refuse-cluster-node.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
+import { importMessages } from '../messages/import.ts'
+import { tribMessages } from '../messages/trib.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import type { ImportLiveStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -24,7 +29,7 @@ export const importLive: StepSpec<ImportLiveStep> = {
   async perform(step, context) {
     refuseBegun(step, context)
     for (const operationId of context.stoppedImportIds ?? [])
-      context.verification?.doubtForGood(stoppedImportWarning(operationId))
+      context.verification?.doubtForGood(importMessages.earlierCopies(operationId))
     const cue = new SwitchOverCue(context.askSwitchOver)
     const record = await CopyRecord.open(step.recordPath)
     try {
@@ -55,10 +60,7 @@ export const importLive: StepSpec<ImportLiveStep> = {
       await openAgain(record, 'rollback', context)
       const unknownIds = await leaveLaterKeys(record, context)
       await new TakeBack(step, record, accessOf(context), context).all()
-      for (const operationId of unknownIds)
-        context.verification?.doubt(
-          `Operation ${operationId} has brought keys since. If one had the name and value of a copy, only the source has it now.`,
-        )
+      for (const operationId of unknownIds) context.verification?.doubt(importMessages.keysBroughtSince(operationId))
     } finally {
       record.close()
     }
@@ -82,10 +84,7 @@ async function leaveLaterKeys(record: CopyRecord, { laterImports = [] }: StepCon
 /** A saved plan may have been started before. */
 function refuseBegun({ recordPath }: ImportLiveStep, context: StepContext): void {
   if (context.touched.length > 0) return
-  if (existsSync(recordPath))
-    throw new TribRefusal('BAD_PLAN', [
-      '[ERR] This plan was started before. Resume that operation, roll it back, or plan anew.',
-    ])
+  if (existsSync(recordPath)) throw new TribRefusal('BAD_PLAN', [importMessages.liveStartedBefore])
   context.touch([0])
 }
 
@@ -106,7 +105,7 @@ async function follow(
 /** Gives all servers their old settings back, so that they take writes again. @throws TribRefusal that names those that can't be reached */
 async function openAgain(record: CopyRecord, purpose: 'resume' | 'rollback', context: StepContext): Promise<void> {
   const { onEvent } = context
-  const missed: string[] = []
+  const missed: Message[] = []
   const stillLocked: string[] = []
   for (const [address, settings] of byServer(record.oldSettings)) {
     const wasKept = record.isSwitched
@@ -114,36 +113,32 @@ async function openAgain(record: CopyRecord, purpose: 'resume' | 'rollback', con
       if (await isClusterNode(node))
         return onEvent({
           kind: 'warning',
-          text: `${node.name} is a cluster node now, so its settings stay as they are.`,
+          text: importMessages.clusterNodeNow(node.name),
         })
       if (await isReliedOn(node, settings)) {
         if (purpose === 'resume') return void stillLocked.push(node.name)
         onEvent({
           kind: 'warning',
-          text: `Another live import has switched over at ${node.name}, whose database takes writes again, too. Roll that one back as well, unless you have.`,
+          text: importMessages.unlocksOtherImport(node.name),
         })
       }
       await restoreSettings(node, settings)
       const warning = wasKept ? await unlockFile(node) : undefined
       onEvent(
         warning === undefined
-          ? { kind: 'ok', text: `${node.name} has its old settings again.` }
+          ? { kind: 'ok', text: importMessages.settingsBack(node.name) }
           : { kind: 'warning', text: warning },
       )
     }).catch((error: unknown) =>
-      missed.push(`    - ${formatAddress(address)}: ${error instanceof Error ? error.message : String(error)}`),
+      missed.push(tribMessages.item(sharedMessages.about(`- ${formatAddress(address)}`, errorText(error)))),
     )
   }
   if (missed.length > 0)
-    throw new TribRefusal('UNREACHABLE', [
-      '[ERR] These servers still refuse writes, or will when they are back, because they did not get their old settings:',
-      ...missed,
-      '      Start them, and try again.',
-    ])
+    throw new TribRefusal('UNREACHABLE', [importMessages.stillLocked, ...missed, importMessages.startAndRetry])
   if (stillLocked.length > 0)
     onEvent({
       kind: 'warning',
-      text: `Another live import has switched over, so these servers go on refusing writes: ${stillLocked.join(', ')}`,
+      text: importMessages.lockedForOtherImport(stillLocked.join(', ')),
     })
   else if (record.oldSettings.length > 0) record.opened()
 }

@@ -16,6 +16,8 @@ import type {
   ShutdownStep,
 } from '../plan/step.ts'
 import { waitUntilAgreed as waitForAgreement, waitUntilOk } from '../join/cluster-join.ts'
+import { stepMessages } from '../messages/step.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import { refuseServingNode } from '../preflight/used-since.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -74,7 +76,7 @@ export const joined: StepSpec<JoinedStep> = {
         const node = await nodes.get(nodeId)
         const known = new Set((await node.view()).lines.map((line) => line.nodeId))
         const absent = nodeIds.find((other) => !known.has(other))
-        return absent === undefined ? undefined : `${node.name} does not know ${nodes.nameOf(absent)} any more.`
+        return absent === undefined ? undefined : stepMessages.nodeForgotten(node.name, nodes.nameOf(absent))
       }),
     )
     return lacks.find((lack) => lack !== undefined)
@@ -113,7 +115,7 @@ export const replicate: StepSpec<ReplicateStep> = {
       const presentId = await presentPrimary(primaryId, context)
       return presentId === (myself.primaryId ?? nodeId)
         ? undefined
-        : `${node.name} does not replicate ${nodes.nameOf(primaryId)}.`
+        : stepMessages.notReplicating(node.name, nodes.nameOf(primaryId))
     }
     if (waitsForSync === true) await refuseUnsyncedReplica(node, await nodes.get(primaryId), context)
     return undefined
@@ -150,7 +152,7 @@ async function follow(nodeId: string, primaryId: string, context: StepContext): 
   await waitForTrim(node, context)
   // The server looks for keys in database 0 only, but a replica loses the keys of all databases.
   if (myself.role === 'primary' && (await keyCountOf(node)) > 0)
-    throw new TribRefusal('NOT_EMPTY', [`[ERR] Node ${node.name} has keys, which it would lose as a replica.`])
+    throw new TribRefusal('NOT_EMPTY', [stepMessages.wouldLoseKeys(node.name)])
   // Its keys may be the only copies of what a lost primary had.
   if (myself.role === 'replica') await refuseLosingNode(node, context)
   else await saveOnlyLibraries(node, () => context.nodes.all([primaryId]), context)
@@ -158,10 +160,10 @@ async function follow(nodeId: string, primaryId: string, context: StepContext): 
     const reply = await node.send(['CLUSTER', 'REPLICATE', primaryId])
     if (reply.type !== 'error') return undefined
     const primary = context.nodes.nameOf(primaryId)
-    if (reply.message.includes('Unknown node')) return `${node.name} does not know its primary ${primary} yet.`
+    if (reply.message.includes('Unknown node')) return stepMessages.ownPrimaryUnknown(node.name, primary)
     if (reply.message.includes('can only replicate a master') && (await isPrimary(primaryId, context)))
-      return `${node.name} does not know yet that ${primary} is a primary.`
-    throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to CLUSTER REPLICATE: ${reply.message}`])
+      return stepMessages.primaryUnknown(node.name, primary)
+    throw new TribRefusal('COMMAND_FAILED', [tribMessages.replied(node.name, 'CLUSTER REPLICATE', reply.message)])
   })
 }
 
@@ -187,9 +189,7 @@ export const forget: StepSpec<ForgetStep> = {
         const node = await context.nodes.get(member.nodeId)
         const reply = await node.send(['CLUSTER', 'FORGET', nodeId])
         if (reply.type === 'error' && !reply.message.includes('Unknown node'))
-          throw new TribRefusal('COMMAND_FAILED', [
-            `[ERR] Node ${node.name} replied to CLUSTER FORGET: ${reply.message}`,
-          ])
+          throw new TribRefusal('COMMAND_FAILED', [tribMessages.replied(node.name, 'CLUSTER FORGET', reply.message)])
       }),
     )
   },
@@ -199,7 +199,7 @@ export const forget: StepSpec<ForgetStep> = {
     const node = await nodes.get(first.nodeId)
     const { lines } = await node.view()
     return lines.some((line) => line.nodeId === nodeId)
-      ? `${node.name} still knows ${nodes.nameOf(nodeId)}.`
+      ? stepMessages.stillKnows(node.name, nodes.nameOf(nodeId))
       : undefined
   },
   async undo({ nodeId }, context) {
@@ -235,13 +235,13 @@ export const shutdown: StepSpec<ShutdownStep> = {
     if (node === undefined)
       return context.onEvent({
         kind: 'warning',
-        text: `${context.nodes.nameOf(nodeId)} cannot be reached, so it was not told to shut down.`,
+        text: stepMessages.notShutDown(context.nodes.nameOf(nodeId)),
       })
     await refuseLosingNode(node, context)
     await saveOnlyLibraries(node, () => context.nodes.othersThan(node), context)
     const reply = await node.send(['SHUTDOWN', 'NOSAVE']).catch(() => undefined)
     if (reply?.type === 'error')
-      throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to SHUTDOWN: ${reply.message}`])
+      throw new TribRefusal('COMMAND_FAILED', [tribMessages.replied(node.name, 'SHUTDOWN', reply.message)])
   },
   undo: async () => undefined, // Only its operator can start it again.
 }

@@ -11,6 +11,8 @@ import { waitUntilReady } from '../mover/wait-until-ready.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { hasJoinedOtherShard, presentPrimary } from '../operation/present-primary.ts'
 import { rangesOf, slotsOf, rangesText } from '../../shared/slots.ts'
+import { stepMessages } from '../messages/step.ts'
+import { tribMessages } from '../messages/trib.ts'
 import type { MoveSlotsStep } from '../plan/step.ts'
 import { TribRefusal, type TribRefusalCode } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -39,7 +41,7 @@ export const moveSlots: StepSpec<MoveSlotsStep> = {
     const { myself } = await node.view()
     const owned = new Set(slotsOf(myself.slotRanges))
     const missing = slotsOf(ranges).find((slot) => !owned.has(slot))
-    return missing === undefined ? undefined : `${node.name} does not serve slot ${missing}.`
+    return missing === undefined ? undefined : stepMessages.slotNotServed(node.name, missing)
   },
 
   /**
@@ -86,7 +88,7 @@ async function doubtSlotsElsewhere(
     const slots = slotsOf(slotRanges).filter((slot) => wanted.has(slot))
     if (slots.length > 0)
       verification?.doubt(
-        `Slots ${rangesText(rangesOf(slots))} did not go back to ${nodes.nameOf(sourceId)}: ${nodes.nameOf(nodeId)} serves them.`,
+        stepMessages.slotsNotBack(rangesText(rangesOf(slots)), nodes.nameOf(sourceId), nodes.nameOf(nodeId)),
       )
   }
 }
@@ -188,7 +190,7 @@ async function tellSource(
   const errors = await nameOwner(source, slots, targetId)
   const failed = errors.find((error) => error !== undefined && !isOnlyWithMasters(error))
   if (failed !== undefined)
-    throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${source.name} replied to CLUSTER SETSLOT: ${failed}`])
+    throw new TribRefusal('MOVE_FAILED', [tribMessages.replied(source.name, 'CLUSTER SETSLOT', failed)])
 }
 
 interface SlotStates {

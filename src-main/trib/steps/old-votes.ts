@@ -3,6 +3,7 @@ import { nodeTimeoutMsOf } from '../node-settings.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import { serverFacts } from '../../client/server-facts.ts'
+import { stepMessages } from '../messages/step.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** Servers count a shorter node timeout as this in an election. */
@@ -26,7 +27,7 @@ export async function waitOutOldVotes(
   const validMs = 2 * Math.max(timeoutMs, MIN_NODE_TIMEOUT_MS)
   if (ageMs > validMs + ROUNDING_MS) return
   const endsAtMs = performance.now() + 2 * validMs + ROUNDING_MS - ageMs
-  const reason = `${replica.name} may have won an election a moment ago, and can stand again only after four node timeouts.`
+  const reason = stepMessages.recentElection(replica.name)
   await waitFor(context, () => Promise.resolve(performance.now() < endsAtMs ? reason : undefined), Infinity)
 }
 

@@ -9,6 +9,10 @@ import { changedUsers, loginOf, usersOf, type Users } from '../preflight/users.t
 import { TribRefusal } from '../refusal.ts'
 import { refuseLosingNode } from '../safe-deletion.ts'
 import { serverFacts } from '../../client/server-facts.ts'
+import { errorText } from '../../shared/error.ts'
+import type { Message } from '../../shared/message.ts'
+import { stepMessages } from '../messages/step.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { asRefusal, type TribNode } from '../trib-node.ts'
 import { unlessGone } from '../verify/holders.ts'
@@ -49,7 +53,7 @@ async function askForRestart(step: RestartStep, node: TribNode, context: StepCon
   await divergence.look()
   if (await restartNode?.(nodes.planOf(step.nodeId)).catch((failure: unknown) => refuseFailed(node, failure)))
     return divergence
-  onEvent({ kind: 'request', text: `Restart ${node.name} now. The next step follows when it is back.` })
+  onEvent({ kind: 'request', text: stepMessages.restartNow(node.name) })
   await waitFor(
     { signal, onEvent: () => undefined },
     async () => {
@@ -57,8 +61,8 @@ async function askForRestart(step: RestartStep, node: TribNode, context: StepCon
       const objection = await refuseNeededNode(node, context).catch(objectionIn)
       if (await hasRestarted(step, context)) return undefined
       if (objection !== undefined)
-        throw new TribRefusal(objection.code, [`[ERR] Do not restart ${node.name} now.`, ...objection.lines])
-      return `${node.name} has not been restarted yet.`
+        throw new TribRefusal(objection.code, [stepMessages.doNotRestart(node.name), ...objection.parts])
+      return stepMessages.notRestarted(node.name)
     },
     Infinity,
     POLL_MS,
@@ -70,9 +74,7 @@ async function askForRestart(step: RestartStep, node: TribNode, context: StepCon
 async function refuseNeededNode(node: TribNode, context: StepContext): Promise<void> {
   const { myself } = await node.view()
   if (myself.slotRanges.length > 0)
-    throw new TribRefusal('BAD_ARGUMENT', [
-      `[ERR] Node ${node.name} serves slots. Without a replica that takes over, its clients would have to wait.`,
-    ])
+    throw new TribRefusal('BAD_ARGUMENT', [stepMessages.restartWithoutReplica(node.name)])
   if (myself.role === 'replica') await refuseLosingNode(node, context)
 }
 
@@ -89,17 +91,12 @@ async function refuseDroppingStrays(node: TribNode, context: StepContext): Promi
   const keys = await readSettledKeys(node, context)
   const strayCount = strayCountOf(keys, keys.myself)
   if (strayCount === 0) return
-  throw new TribRefusal('NEEDS_FIX', [
-    `[ERR] Node ${node.name} has ${strayCount} key(s) of slots that it does not serve. It may delete them when it starts.`,
-    '      slotscope trib fix brings them to their owners first.',
-  ])
+  throw new TribRefusal('NEEDS_FIX', [stepMessages.straysLostInRestart(node.name, strayCount)])
 }
 
 async function doubtLostPersistence(node: TribNode, former: Persistence, { verification }: StepContext): Promise<void> {
   if (isWeaker(await persistenceOf(node), former))
-    verification?.doubtForGood(
-      `${node.name} has kept no ${former} file since its restart. Was that setting not in its configuration file?`,
-    )
+    verification?.doubtForGood(stepMessages.persistenceLost(node.name, former))
 }
 
 /** Users that were set at run time and never saved end with their process. The other nodes still have them. */
@@ -110,10 +107,7 @@ async function refuseLostUsers(
   { verification }: StepContext,
 ): Promise<void> {
   const after = await usersOf(node)
-  if (after === undefined)
-    throw lostUsers(
-      `This user may no longer list the ACL users of ${node.name}, so they are not as they were before its restart.`,
-    )
+  if (after === undefined) throw lostUsers(stepMessages.usersNotListed(node.name))
   const names = changedUsers(before, after)
   if (names.length === 0) return
   const text = changedUsersText(node, names)
@@ -131,10 +125,7 @@ async function refuseOutdatedUsers(
   context: StepContext,
 ): Promise<void> {
   const names = (await usersUnlikeOthers(node, context)).filter((name) => !unlikeBefore.includes(name))
-  if (names.length > 0)
-    throw lostUsers(
-      `These ACL users were changed at other nodes while ${node.name} restarted, and not at this one: ${names.map(keyText).join(', ')}.`,
-    )
+  if (names.length > 0) throw lostUsers(stepMessages.usersChangedElsewhere(node.name, names.map(keyText).join(', ')))
 }
 
 /** The users that a node has in a way that no other has. Between releases only logins count, as rules may be listed in other words. */
@@ -158,11 +149,8 @@ async function usersUnlikeOthers(node: TribNode, { nodes }: StepContext): Promis
   return first.filter((name) => rest.every((names) => names.includes(name)))
 }
 
-function lostUsers(text: string): TribRefusal {
-  return new TribRefusal('COMMAND_FAILED', [
-    `[ERR] ${text}`,
-    '      Unless that was meant, set them again there, and save them at all nodes (ACL SAVE or CONFIG REWRITE).',
-  ])
+function lostUsers(text: Message): TribRefusal {
+  return new TribRefusal('COMMAND_FAILED', [stepMessages.setUsersAgain(text)])
 }
 
 /** For a node that was restarted while the operation stood still. Its user may have resumed because they don't want these users any more. */
@@ -173,21 +161,15 @@ async function doubtLostUsers(
 ): Promise<void> {
   const after = await usersOf(node)
   const lost = userNames.filter((name) => after?.has(name) === false)
-  verification?.doubtForGood(
-    lost.length > 0
-      ? changedUsersText(node, lost)
-      : `${node.name} was restarted before this resume. Its ACL users' passwords and rules could not be compared.`,
-  )
+  verification?.doubtForGood(lost.length > 0 ? changedUsersText(node, lost) : stepMessages.usersNotCompared(node.name))
 }
 
-function changedUsersText({ name }: TribNode, userNames: readonly string[]): string {
-  return `These ACL users of ${name} are not as they were before its restart: ${userNames.map(keyText).join(', ')}.`
+function changedUsersText({ name }: TribNode, userNames: readonly string[]): Message {
+  return stepMessages.usersChanged(name, userNames.map(keyText).join(', '))
 }
 
 function refuseFailed({ name }: TribNode, failure: unknown): never {
-  throw new TribRefusal('COMMAND_FAILED', [
-    `[ERR] Node ${name} could not be restarted: ${failure instanceof Error ? failure.message : String(failure)}`,
-  ])
+  throw new TribRefusal('COMMAND_FAILED', [stepMessages.restartFailed(name, errorText(failure))])
 }
 
 /** Changes with every start of a server. */
@@ -202,35 +184,32 @@ async function hasRestarted({ nodeId, runId }: RestartStep, { nodes }: StepConte
 }
 
 /** What keeps a restarted node from taking over. A replica needs its primary's data, and links to all who vote. */
-async function lackOfReturn(nodeId: string, { nodes }: StepContext): Promise<string | undefined> {
+async function lackOfReturn(nodeId: string, { nodes }: StepContext): Promise<Message | undefined> {
   const name = nodes.nameOf(nodeId)
   try {
     const node = await nodes.get(nodeId)
     const [{ myself, lines, info }, fields] = await Promise.all([node.view(), infoOf(node)])
     if (myself.nodeId !== nodeId)
-      throw new TribRefusal('UNKNOWN_NODE', [
-        `[ERR] Node ${name} came back as another node, ${myself.nodeId}. Did it lose its cluster-config-file?`,
-      ])
-    if (fields.get('loading') === '1') return `${name} is still loading its data.`
-    if (fields.get('role') === 'slave' && fields.get('master_link_status') !== 'up')
-      return `${name} does not have its primary's data yet.`
-    if (info.get('cluster_state') !== 'ok') return `${name} says cluster_state:${info.get('cluster_state')}.`
+      throw new TribRefusal('UNKNOWN_NODE', [stepMessages.backAsOtherNode(name, myself.nodeId)])
+    if (fields.get('loading') === '1') return stepMessages.loading(name)
+    if (fields.get('role') === 'slave' && fields.get('master_link_status') !== 'up') return stepMessages.notSynced(name)
+    if (info.get('cluster_state') !== 'ok') return stepMessages.clusterState(name, String(info.get('cluster_state')))
     const others = await Promise.all((await nodes.othersThan(node)).map((other) => other.view()))
     const isSeen = others.every((view) =>
       view.lines.some((line) => line.nodeId === nodeId && line.linkState === 'connected' && !line.flags.has('fail')),
     )
     const sees = lines.every(({ linkState, flags }) => linkState === 'connected' || flags.has('fail'))
-    return isSeen && sees ? undefined : `${name} and the others have not all found each other again yet.`
+    return isSeen && sees ? undefined : stepMessages.notReconnected(name)
   } catch (failure) {
     unreachable(failure)
-    return `${name} does not answer yet.`
+    return stepMessages.noAnswerYet(name)
   }
 }
 
 async function infoOf(node: TribNode): Promise<Map<string, string>> {
   const reply = await node.send(['INFO'])
   if (reply.type === 'error')
-    throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to INFO: ${reply.message}`])
+    throw new TribRefusal('COMMAND_FAILED', [tribMessages.replied(node.name, 'INFO', reply.message)])
   return infoFields(reply)
 }
 

@@ -6,6 +6,7 @@ import { librariesToRestore } from '../backup/library-file.ts'
 import { OverwrittenValues } from '../backup/overwritten-values.ts'
 import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
 import { ClusterSide } from '../import/live/cluster-side.ts'
+import { backupMessages } from '../messages/backup.ts'
 import type { StepSpec } from '../operation/operation-context.ts'
 import type { RestoreKeysStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -18,7 +19,7 @@ export const restoreKeys: StepSpec<RestoreKeysStep> = {
     if (context.settings.replace && !step.replace)
       onEvent({
         kind: 'warning',
-        text: 'This restore was planned without --replace, so keys that are there stay. Start a new one to overwrite them.',
+        text: backupMessages.plannedWithoutReplace,
       })
     const overwritten =
       context.asideFolder === undefined ? undefined : new OverwrittenValues(context.asideFolder, onEvent)
@@ -43,16 +44,12 @@ export const restoreKeys: StepSpec<RestoreKeysStep> = {
     await restorer.restoreFiles(step.folder, files)
     const isComplete = (await verification?.checkArrivals()) === true
     // A primary that loses its latest writes may have overwritten values again, or other keys that hide the loss from the counts.
-    if (await cluster.hasChanged())
-      throw new TribRefusal('COMMAND_FAILED', [
-        '[ERR] A master was restarted or replaced during the restore, so keys may be gone or have their former values again.',
-        '      A resume writes all keys once more.',
-      ])
+    if (await cluster.hasChanged()) throw new TribRefusal('COMMAND_FAILED', [backupMessages.primaryChangedInRestore])
     onEvent({ kind: isComplete ? 'ok' : 'note', text: restorer.summary })
   },
   async undo(_step, context) {
     const { asideFolder, onEvent } = context
-    onEvent({ kind: 'warning', text: 'Clients may have changed the restored keys, so they stay.' })
+    onEvent({ kind: 'warning', text: backupMessages.restoredKeysStay })
     if (asideFolder !== undefined) new OverwrittenValues(asideFolder, onEvent).tellLeft(context)
   },
 }
@@ -62,7 +59,5 @@ function refuseOtherBackup({ folder, keyCount, writtenAtMs }: RestoreKeysStep, f
   const presentCount = files.reduce((sum, file) => sum + (file.keyCount ?? NaN), 0)
   const hasSameCount = Number.isNaN(presentCount) || presentCount === keyCount
   if (hasSameCount && (writtenAtMs === undefined || writtenAtMs === lastWrittenAtMs(folder, files))) return
-  throw new TribRefusal('BAD_PLAN', [
-    `[ERR] The backup in ${folder} has changed since this restore was planned. Roll this restore back, which deletes nothing, and start a new one.`,
-  ])
+  throw new TribRefusal('BAD_PLAN', [backupMessages.changedSincePlan(folder)])
 }

@@ -1,5 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { keepAside } from '../backup/keep-aside.ts'
+import { stepMessages } from '../messages/step.ts'
 import { shortenFarExpiries } from '../mover/far-expiries.ts'
 import { migrateCommand } from '../mover/migrate-command.ts'
 import { migrationAddress } from '../mover/migration-address.ts'
@@ -21,8 +22,7 @@ export const settleKey: StepSpec<SettleKeyStep> = {
       [step.holderId, step.ownerId].map(async (nodeId) => (await context.nodes.get(nodeId)).inDatabase(step.database)),
     )
     const { asideFolder, onEvent } = context
-    if (asideFolder === undefined)
-      throw new TribRefusal('NOT_REPAIRED', ['[ERR] There is no folder to keep the other value in.'])
+    if (asideFolder === undefined) throw new TribRefusal('NOT_REPAIRED', [stepMessages.noFolderForValue])
     const kept = await keepAside(step.keeps === 'owner' ? holder! : owner!, [key], asideFolder)
     if (kept.length > 0) onEvent({ kind: 'note', text: `*** The other value is kept in ${asideFolder}` })
     if (step.keeps === 'owner') await dropCopies({ holder: holder!, owner: owner!, keys: [key], onEvent })

@@ -20,6 +20,9 @@ import type {
 import { TribRefusal } from '../refusal.ts'
 import { refuseLosingClaims } from '../safe-deletion.ts'
 import { serverFacts } from '../../client/server-facts.ts'
+import type { Message } from '../../shared/message.ts'
+import { stepMessages } from '../messages/step.ts'
+import { tribMessages } from '../messages/trib.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** Gives a node the slots that it doesn't serve yet. The command names each slot, because ADDSLOTSRANGE exists only since 7.0. */
@@ -32,7 +35,7 @@ export const addSlots: StepSpec<AddSlotsStep> = {
   async lack({ nodeId, ranges }, { nodes }) {
     const node = await nodes.get(nodeId)
     const [missing] = await notOwned(node, slotsOf(ranges))
-    return missing === undefined ? undefined : `${node.name} does not serve slot ${missing}.`
+    return missing === undefined ? undefined : stepMessages.slotNotServed(node.name, missing)
   },
   async undo({ nodeId, ranges }, { nodes }) {
     const node = await nodes.get(nodeId)
@@ -54,21 +57,21 @@ export const setOwner: StepSpec<SetOwnerStep> = {
     await refuseLosingClaims(node, slots, await context.nodes.othersThan(node))
     const [error] = (await setSlots(node, slots, ['STABLE'])).filter((one) => one !== undefined)
     if (error !== undefined)
-      throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to CLUSTER SETSLOT STABLE: ${error}`])
-    let refusal: string | undefined
+      throw new TribRefusal('COMMAND_FAILED', [tribMessages.replied(node.name, 'CLUSTER SETSLOT STABLE', error)])
+    let refusal: Message | undefined
     for (let tries = 0; tries < CLAIM_TRIES; tries += 1) {
       refusal = await claim(node, slots)
       const [still] = await notOwned(node, slots)
       if (still === undefined) return
-      refusal ??= `slot ${still} went to another node at once`
+      refusal ??= stepMessages.slotTakenAway(still)
       await delay(CLAIM_PAUSE_MS)
     }
-    throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} did not take its slots: ${refusal}`])
+    throw new TribRefusal('COMMAND_FAILED', [stepMessages.slotsNotTaken(node.name, refusal)])
   },
   async lack({ nodeId, ranges }, context) {
     const node = await presentNode(nodeId, context)
     const [missing] = await notOwned(node, slotsOf(ranges))
-    return missing === undefined ? undefined : `${node.name} does not serve slot ${missing}.`
+    return missing === undefined ? undefined : stepMessages.slotNotServed(node.name, missing)
   },
   undo: async () => undefined, // A slot with an owner is better than one without, whatever else is undone.
 }
@@ -115,7 +118,7 @@ export const tellOwner: StepSpec<TellOwnerStep> = {
     for (const [i, error] of errors.entries()) {
       if (error === undefined || isOnlyWithMasters(error) || holding.includes(slots[i]!)) continue
       throw new TribRefusal('COMMAND_FAILED', [
-        `[ERR] Node ${node.name} replied to CLUSTER SETSLOT ${slots[i]} NODE: ${error}`,
+        tribMessages.replied(node.name, `CLUSTER SETSLOT ${slots[i]} NODE`, error),
       ])
     }
     if (holding.length > 0) await handClaimOver(node, holding, ownerId)
@@ -143,9 +146,7 @@ async function handClaimOver(node: TribNode, slots: readonly number[], ownerId: 
   )
   const failed = replies.find((reply) => reply.type === 'error')
   if (failed?.type === 'error')
-    throw new TribRefusal('COMMAND_FAILED', [
-      `[ERR] Node ${node.name} did not drop its claim to ${slots.length} slot(s): ${failed.message}`,
-    ])
+    throw new TribRefusal('COMMAND_FAILED', [stepMessages.claimNotDropped(node.name, slots.length, failed.message)])
 }
 
 export const openSlot: StepSpec<OpenSlotStep> = {
@@ -169,7 +170,7 @@ async function set(node: TribNode, slot: number, state: SlotState): Promise<void
   const [error] = await setSlots(node, [slot], state)
   if (error !== undefined)
     throw new TribRefusal('COMMAND_FAILED', [
-      `[ERR] Node ${node.name} replied to CLUSTER SETSLOT ${slot} ${state[0]}: ${error}`,
+      tribMessages.replied(node.name, `CLUSTER SETSLOT ${slot} ${state[0]}`, error),
     ])
 }
 
@@ -179,7 +180,7 @@ export const closeSlot: StepSpec<CloseSlotStep> = {
     const [error] = await setSlots(node, [slot], ['STABLE'])
     if (error !== undefined && !isOnlyWithMasters(error))
       throw new TribRefusal('COMMAND_FAILED', [
-        `[ERR] Node ${node.name} replied to CLUSTER SETSLOT ${slot} STABLE: ${error}`,
+        tribMessages.replied(node.name, `CLUSTER SETSLOT ${slot} STABLE`, error),
       ])
   },
   async undo({ slot, nodeId, was }, context) {

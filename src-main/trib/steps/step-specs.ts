@@ -1,3 +1,4 @@
+import type { Message } from '../../shared/message.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import type { Step, StepKind, StepOf } from '../plan/step.ts'
 import { afterLoading } from './after-loading.ts'
@@ -53,7 +54,7 @@ export function performStep(step: Step, context: StepContext): Promise<void> {
 }
 
 /** What is still missing although the step was performed; undefined if nothing is. */
-export function lackOfStep(step: Step, context: StepContext): Promise<string | undefined> {
+export function lackOfStep(step: Step, context: StepContext): Promise<Message | undefined> {
   return specOf(step).lack?.(step, context) ?? Promise.resolve(undefined)
 }
 

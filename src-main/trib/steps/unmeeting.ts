@@ -1,4 +1,6 @@
 import { formatAddress } from '../../shared/address.ts'
+import type { Message } from '../../shared/message.ts'
+import { stepMessages } from '../messages/step.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import { refuseServingNode } from '../preflight/used-since.ts'
@@ -33,7 +35,7 @@ export async function unmeet(
     const lack = (await handshake([...members, ...newcomers])) ?? (await acquaintance(newcomerIds, newcomers, members))
     cleanLooks = lack === undefined ? cleanLooks + 1 : 0
     if (lack !== undefined) await part(newcomerIds, newcomers, members, context)
-    return cleanLooks < CLEAN_LOOKS ? (lack ?? 'A MEET may still be on its way.') : undefined
+    return cleanLooks < CLEAN_LOOKS ? (lack ?? stepMessages.meetUnderWay) : undefined
   })
 }
 
@@ -48,11 +50,11 @@ async function part(
   await Promise.all(newcomers.map((newcomer) => resetSafely(newcomer, context)))
 }
 
-async function handshake(nodes: readonly TribNode[]): Promise<string | undefined> {
+async function handshake(nodes: readonly TribNode[]): Promise<Message | undefined> {
   for (const node of nodes) {
     const { lines } = await node.view()
     const other = lines.find(({ flags }) => flags.has('handshake'))
-    if (other !== undefined) return `${node.name} is shaking hands with ${formatAddress(other.address)}.`
+    if (other !== undefined) return stepMessages.shakingHands(node.name, formatAddress(other.address))
   }
   return undefined
 }
@@ -61,13 +63,12 @@ async function acquaintance(
   newcomerIds: readonly string[],
   newcomers: readonly TribNode[],
   members: readonly TribNode[],
-): Promise<string | undefined> {
+): Promise<Message | undefined> {
   for (const member of members) {
     const { lines } = await member.view()
-    if (lines.some(({ nodeId }) => newcomerIds.includes(nodeId)))
-      return `${member.name} still knows a node that was to be taken out.`
+    if (lines.some(({ nodeId }) => newcomerIds.includes(nodeId))) return stepMessages.knowsRemovedNode(member.name)
   }
   for (const newcomer of newcomers)
-    if ((await newcomer.view()).lines.length > 1) return `${newcomer.name} still knows members.`
+    if ((await newcomer.view()).lines.length > 1) return stepMessages.knowsMembers(newcomer.name)
   return undefined
 }

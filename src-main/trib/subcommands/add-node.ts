@@ -16,6 +16,7 @@ import type { Step } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import { connectAll } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
+import { tribMessages } from '../messages/trib.ts'
 
 export interface AddNodeRequest extends ChangeRequest {
   readonly newcomer: NodeAddress
@@ -76,7 +77,7 @@ async function choosePrimaryFor(view: ClusterView, { primary, onEvent }: AddNode
   if (primary !== undefined) {
     const chosen = await chooseNode(view, primary, 'master')
     if (chosen.myself.role === 'replica')
-      throw new TribRefusal('UNKNOWN_NODE', [`[ERR] Node ${chosen.node.name} is a replica itself.`])
+      throw new TribRefusal('UNKNOWN_NODE', [tribMessages.isReplica(chosen.node.name)])
     return chosen
   }
   const least = leastReplicas(planPrimaries(view))!

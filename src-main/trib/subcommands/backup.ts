@@ -22,10 +22,13 @@ import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import { asRefusal, type TribNode } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
+import { english, mapMessage, type Message } from '../../shared/message.ts'
 import { BackupCheck, type CheckedBackup } from '../verify/backup-check.ts'
 import { unlessGone } from '../verify/holders.ts'
 import { reportCheck } from './check.ts'
 import { plural } from '../../shared/plural.ts'
+import { backupMessages } from '../messages/backup.ts'
+import { tribMessages } from '../messages/trib.ts'
 
 export interface BackupRequest extends NodeAccess {
   readonly seed: NodeAddress
@@ -61,7 +64,7 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
     if (findings.length > 0)
       onEvent({
         kind: 'warning',
-        text: 'The cluster needs repair: the backup holds what its reachable primaries hold.',
+        text: backupMessages.needsRepair,
       })
     if (request.isDryRun === true) {
       onEvent({ kind: 'key-count', keyCount: await keysOfPrimaries(view) })
@@ -85,12 +88,12 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
     if (earlier !== undefined)
       onEvent({
         kind: 'warning',
-        text: `A node has far less data than at the earlier backup, so that one is kept in ${earlier}`,
+        text: backupMessages.earlierKept(earlier),
       })
     onEvent({ kind: 'note', text: 'Saving cluster configuration to: nodes.json' })
     for (const name of folder.finish(nodesJson(view)))
       onEvent({ kind: 'note', text: `'${name}' is from an earlier backup. It was renamed, so that restore ignores it` })
-    onEvent({ kind: report.kind === 'warning' ? 'note' : 'ok', text: `Backup created into: ${request.folder}` })
+    onEvent({ kind: report.kind === 'warning' ? 'note' : 'ok', text: backupMessages.created(request.folder) })
     return { keyCount }
   } catch (error) {
     throw namedIncomplete(asRefusal(error), folder)
@@ -103,20 +106,20 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
 /** A node that was taken out of its cluster answers like an empty one. */
 function refuseWithoutSlots({ loaded }: ClusterView): void {
   if (loaded.some(({ lines }) => lines.some(({ slotRanges }) => slotRanges.length > 0))) return
-  throw new TribRefusal('NEEDS_FIX', [
-    `[ERR] ${loaded[0]!.node.name} knows no node that serves slots. Was it removed from its cluster?`,
-  ])
+  throw new TribRefusal('NEEDS_FIX', [backupMessages.noServingNode(loaded[0]!.node.name)])
 }
 
 /** A warning for each replica that may have the only copies of keys. */
-async function lacksOfPrimaries(view: ClusterView): Promise<string[]> {
+async function lacksOfPrimaries(view: ClusterView): Promise<Message[]> {
   const replicas = view.loaded.filter(({ myself }) => myself.role === 'replica')
   const found = await Promise.all(
     replicas.map((replica) =>
       unlessGone(() => findLastCopies(replica, { keepers: primariesOf(view), isSettled: true })),
     ),
   )
-  return found.flatMap((refusal) => refusal?.lines.join(' ').replaceAll(/ +/g, ' ').replace('[ERR] ', '') ?? [])
+  return found.flatMap((refusal) =>
+    refusal === undefined ? [] : mapMessage(refusal.text, (line) => line.replace(/^ +/, '')),
+  )
 }
 
 function checkedEvent(
@@ -124,24 +127,23 @@ function checkedEvent(
   lacksKeysOfReplicas: boolean,
   uncoveredCount: number,
 ): TribEvent {
-  const readBack = `${plural(keyCount, 'key')} in ${plural(slotCount, 'slot')} read back from the files`
-  if (lacksKeysOfReplicas)
-    return { kind: 'warning', text: `Not fully verified: ${readBack}. Keys that only a replica has are missing.` }
+  const readBack = backupMessages.readBack(keyCount, slotCount)
+  if (lacksKeysOfReplicas) return { kind: 'warning', text: backupMessages.replicaKeysMissing(readBack) }
   if (uncoveredCount > 0)
     return {
       kind: 'warning',
-      text: `Not fully verified: ${readBack}. No known node serves ${plural(uncoveredCount, 'slot')}, so any keys of those are missing.`,
+      text: backupMessages.slotsMissing(readBack, uncoveredCount),
     }
   if (evictedCount > 0)
     return {
       kind: 'warning',
-      text: `Not fully verified: ${readBack}. The servers evicted ${plural(evictedCount, 'key')} meanwhile, which may be missing.`,
+      text: backupMessages.evictedMeanwhile(readBack, evictedCount),
     }
   if (doubtfulCount === 0)
-    return { kind: 'note', text: `Verified: ${readBack}, and compared with the servers' counts.` }
+    return { kind: 'note', text: `Verified: ${english(readBack)}, and compared with the servers' counts.` }
   return {
     kind: 'warning',
-    text: `Not fully verified: ${readBack}, ${doubtfulCount} fewer than the servers count. Clients may have replaced keys meanwhile.`,
+    text: backupMessages.fewerThanCounted(readBack, doubtfulCount),
   }
 }
 
@@ -161,7 +163,7 @@ async function* metered(
 ): AsyncGenerator<readonly StoredKey[]> {
   for await (const keys of batches) {
     await meter?.admit(keys.length, signal)
-    if (signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.'])
+    if (signal?.aborted === true) throw new TribRefusal('CANCELLED', [tribMessages.stoppedBetweenKeys])
     yield keys
     meter?.keysMoved(keys.length)
   }
@@ -173,7 +175,7 @@ async function keepLibraries(view: ClusterView, folder: BackupFolder, onEvent: T
   if (found.length === 0) return
   folder.writeLibraries(libraryLines(found))
   if (libraryLines(readLibraryFile(folder.path, LIBRARY_FILE + UNFINISHED)) !== libraryLines(found))
-    throw new TribRefusal('COMMAND_FAILED', [`[ERR] ${LIBRARY_FILE} does not read back as it was written.`])
+    throw new TribRefusal('COMMAND_FAILED', [backupMessages.notReadBack(LIBRARY_FILE)])
   onEvent({
     kind: 'note',
     text: `Function libraries written to '${LIBRARY_FILE}': ${[...firstOfEach(found, onEvent).keys()].join(', ')}`,
@@ -226,7 +228,7 @@ async function* savedKeys(
 
 async function keepMoved(keys: ClusterKeys, folder: BackupFolder, onEvent: TribListener): Promise<number> {
   if (!(await keys.findElsewhere(() => savedKeys(folder, keys.database)))) return 0
-  const lost: string[] = []
+  const lost: Message[] = []
   const name = keyFileName(MOVED, keys.database)
   const count = await folder.write(
     name,
@@ -236,15 +238,15 @@ async function keepMoved(keys: ClusterKeys, folder: BackupFolder, onEvent: TribL
   if (keys.unreachableCount > 0)
     onEvent({
       kind: 'warning',
-      text: `No client can reach ${keys.unreachableCount} of them. They may be copies of keys that were deleted: resume or fix, and back up again.`,
+      text: backupMessages.unreachableKeys(keys.unreachableCount),
     })
   if (lost.length === 0) return count
-  const more = lost.length > MAX_NAMED ? [`    and ${lost.length - MAX_NAMED} more`] : []
+  const more = lost.length > MAX_NAMED ? [tribMessages.moreLines(lost.length - MAX_NAMED)] : []
   throw new TribRefusal('NEEDS_FIX', [
-    `[ERR] ${lost.length} key(s) are at nodes that do not serve their slot, where nobody can read them:`,
-    ...lost.slice(0, MAX_NAMED).map((one) => `    ${one}`),
+    backupMessages.strayKeys(lost.length),
+    ...lost.slice(0, MAX_NAMED).map((one) => tribMessages.item(one)),
     ...more,
-    '    Bring them to their owners first: slotscope trib fix',
+    backupMessages.fixFirst,
   ])
 }
 
@@ -253,12 +255,12 @@ async function refuseIncomplete(view: ClusterView): Promise<void> {
   const lost = missingPrimaries(view)
   if (lost.length > 0)
     throw new TribRefusal('UNREACHABLE', [
-      `[ERR] ${lost.length} master(s) with slots could not be reached; their keys are not in the backup: ${lost.map(({ line }) => line.nodeId).join(', ')}`,
+      backupMessages.primariesUnreachable(lost.length, lost.map(({ line }) => line.nodeId).join(', ')),
     ])
   const [unlisted] = unlistedPrimaries(view)
   if (unlisted !== undefined)
     throw new TribRefusal('NEEDS_FIX', [
-      `[ERR] ${view.loaded[0]!.node.name} does not know master ${formatAddress(unlisted.line.address)}, whose keys are not in the backup. Name a node that knows it.`,
+      backupMessages.primaryUnknown(view.loaded[0]!.node.name, formatAddress(unlisted.line.address)),
     ])
   await refuseRivals(primariesOf(view))
   for (const { node, myself } of view.loaded) {
@@ -266,9 +268,7 @@ async function refuseIncomplete(view: ClusterView): Promise<void> {
     // Slots that have moved there and back show only in the epoch of the node that took them last.
     const hasNewEpoch = myself.role === 'primary' && now.configEpoch !== myself.configEpoch
     if (now.role !== myself.role || hasNewEpoch || slotSignature([now]) !== slotSignature([myself]))
-      throw new TribRefusal('NEEDS_FIX', [
-        `[ERR] Slots of node ${node.name} moved while keys were read, so some keys may be missing. Back up again when no slots are moving.`,
-      ])
+      throw new TribRefusal('NEEDS_FIX', [backupMessages.slotsMoved(node.name)])
   }
 }
 
@@ -280,11 +280,7 @@ async function refuseHiddenKeys(view: ClusterView, request: BackupRequest): Prom
     request,
   )
   const [finding] = hiddenKeyFindings(hiding)
-  if (finding !== undefined)
-    throw new TribRefusal('NEEDS_FIX', [
-      `[ERR] ${finding.sentence}`,
-      '      They cannot be read. Bring them to their owners first: slotscope trib fix',
-    ])
+  if (finding !== undefined) throw new TribRefusal('NEEDS_FIX', [backupMessages.hiddenKeys(finding.sentence)])
 }
 
 /** A primary that is cut off goes on claiming the slots that its replica has taken over. A restore could not tell whose values count. */
@@ -302,9 +298,7 @@ async function refuseRivals(primaries: readonly LoadedNode[]): Promise<void> {
     for (const slot of countsBySlot(slots, await countKeys(node, slots)).keys()) {
       const rival = holders.get(slot)
       if (rival !== undefined)
-        throw new TribRefusal('NEEDS_FIX', [
-          `[ERR] Nodes ${rival.name} and ${node.name} both serve slot ${slot}, and have keys of it. One of them may have old values. Back up again when the nodes agree.`,
-        ])
+        throw new TribRefusal('NEEDS_FIX', [backupMessages.slotContested(rival.name, node.name, slot)])
       holders.set(slot, node)
     }
   }
@@ -313,10 +307,7 @@ async function refuseRivals(primaries: readonly LoadedNode[]): Promise<void> {
 /** Says where the unfinished backup is. It stays for users who have nothing better, under file names that show what it is. */
 function namedIncomplete(error: unknown, folder: BackupFolder | undefined): unknown {
   if (!(error instanceof TribRefusal) || folder?.hasKeys !== true) return error
-  return new TribRefusal(error.code, [
-    ...error.lines,
-    `*** The backup is incomplete. What was read so far is in ${folder.path}, in files named *${UNFINISHED}, which restore reads only with --partial.`,
-  ])
+  return new TribRefusal(error.code, [...error.parts, backupMessages.incomplete(folder.path, UNFINISHED)])
 }
 
 function nodesJson(view: ClusterView): unknown[] {

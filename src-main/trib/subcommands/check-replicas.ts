@@ -1,7 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { ClusterView } from '../cluster-view.ts'
 import type { Finding, TribListener } from '../event.ts'
-import { LINK_ADVICE, readReplicaLink, skippedCommands, type ReplicaLink } from '../replica-link.ts'
+import { tribMessages } from '../messages/trib.ts'
+import { readReplicaLink, skippedCommands, type ReplicaLink } from '../replica-link.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** A replica tries to connect once a second, so a link that is down for less may just be new. */
@@ -26,7 +27,12 @@ export async function reportReplicaLinks(
   for (const link of links) {
     if (link.state === 'syncing' && isNew !== true) onEvent({ kind: 'warning', text: link.sentence })
     if (link.state === 'down')
-      findings.push({ code: 'REPLICA_LINK_DOWN', level: 'warning', sentence: link.sentence, details: [LINK_ADVICE] })
+      findings.push({
+        code: 'REPLICA_LINK_DOWN',
+        level: 'warning',
+        sentence: link.sentence,
+        details: [tribMessages.linkAdvice],
+      })
   }
   const skipped = await Promise.all(
     view.loaded.filter(({ myself }) => myself.role === 'replica').map(({ node }) => skippedCommands(node)),

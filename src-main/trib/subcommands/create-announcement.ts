@@ -1,7 +1,7 @@
 import { formatAddress } from '../../shared/address.ts'
-import { plural } from '../../shared/plural.ts'
 import { countSlots } from '../../shared/slots.ts'
 import type { TribListener } from '../event.ts'
+import { tribMessages } from '../messages/trib.ts'
 import type { AffinityVerdict } from '../plan/anti-affinity.ts'
 import { MIN_PRIMARIES_FOR_FAILOVER, type CreatePlan } from '../plan/create-plan.ts'
 import type { PlanNode } from '../plan/plan-node.ts'
@@ -23,7 +23,7 @@ export function announcePlan<N extends PlanNode>(plan: CreatePlan<N>, onEvent: T
   if (count < MIN_PRIMARIES_FOR_FAILOVER)
     onEvent({
       kind: 'warning',
-      text: `With ${plural(count, 'master')} no replica takes over by itself when one fails. That needs at least ${MIN_PRIMARIES_FOR_FAILOVER}.`,
+      text: tribMessages.tooFewForFailover(count, MIN_PRIMARIES_FOR_FAILOVER),
     })
 }
 
@@ -34,10 +34,7 @@ function announceAffinity(verdict: AffinityVerdict, onEvent: TribListener): void
   else
     onEvent({
       kind: 'warning',
-      text:
-        verdict === 'primary-host'
-          ? 'Some slaves are in the same host as their master'
-          : 'Some slaves of the same master are in the same host',
+      text: verdict === 'primary-host' ? tribMessages.replicasWithPrimary : tribMessages.replicasTogether,
     })
 }
 

@@ -12,6 +12,7 @@ import { TribRefusal } from '../refusal.ts'
 import { refuseSharedShardIds } from '../shard-ids.ts'
 import { asRefusal, connectAll, type NodeView, type TribNode } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { announcePlan } from './create-announcement.ts'
 
 export interface CreateRequest extends NodeAccess {
@@ -88,20 +89,15 @@ export async function createCluster(request: CreateRequest): Promise<CreateResul
 
 function refuseArguments({ nodes, replicas }: CreateRequest): void {
   if (!Number.isInteger(replicas) || replicas < 0)
-    throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The number of replicas must be a whole number, not ${replicas}.`])
+    throw new TribRefusal('BAD_ARGUMENT', [tribMessages.badReplicaCount(replicas)])
   const seen = new Set<string>()
   for (const name of nodes.map(formatAddress)) {
-    if (seen.has(name)) throw new TribRefusal('DUPLICATE_NODE', [`[ERR] Node ${name} is given twice.`])
+    if (seen.has(name)) throw new TribRefusal('DUPLICATE_NODE', [tribMessages.givenTwice(name)])
     seen.add(name)
   }
   const refused = refuseCreate(nodes.length, replicas)
   if (refused === undefined) return
-  throw new TribRefusal('TOO_FEW_MASTERS', [
-    '*** ERROR: Invalid configuration for cluster creation.',
-    '*** Redis Cluster requires at least 1 master node.',
-    `*** This is not possible with ${nodes.length} nodes and ${replicas} replicas per node.`,
-    `*** At least ${refused.nodesNeeded} nodes are required.`,
-  ])
+  throw new TribRefusal('TOO_FEW_MASTERS', [tribMessages.tooFewNodes(nodes.length, replicas, refused.nodesNeeded)])
 }
 
 async function carryOut(plan: CreatePlan<Candidate>, request: CreateRequest): Promise<CreateResult> {

@@ -1,6 +1,7 @@
 import { formatAddress } from '../../shared/address.ts'
 import { carryOut, planMoves, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change/change.ts'
 import type { ClusterView, LoadedNode } from '../cluster-view.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { chooseNode } from '../node-choice.ts'
 import { planPrimaries } from '../operation/cluster-plan-view.ts'
 import { leastReplicas, planDrain } from '../plan/drain-plan.ts'
@@ -38,10 +39,7 @@ export function delNode(request: DelNodeRequest): Promise<ChangeOutcome> {
 }
 
 function hasSlots({ node }: LoadedNode): TribRefusal {
-  return new TribRefusal('NODE_HAS_SLOTS', [
-    `[ERR] Node ${node.name} is not empty! Reshard data away and try again.`,
-    '      Or let --drain move its slots to the other masters first.',
-  ])
+  return new TribRefusal('NODE_HAS_SLOTS', [tribMessages.notEmpty(node.name)])
 }
 
 /** Moves all slots of the leaving nodes to the primaries that stay and serve slots, in equal parts. */
@@ -54,8 +52,7 @@ export async function drainSteps(
   const primaries = planPrimaries(view)
   const staying = primaries.filter(({ nodeId, slots }) => !ids.has(nodeId) && slots.length > 0)
   const sources = primaries.filter(({ nodeId, slots }) => ids.has(nodeId) && slots.length > 0)
-  if (staying.length === 0)
-    throw new TribRefusal('NODE_HAS_SLOTS', ['[ERR] There is no other master that could take the slots.'])
+  if (staying.length === 0) throw new TribRefusal('NODE_HAS_SLOTS', [tribMessages.noPrimaryForSlots])
   return planMoves(
     view,
     sources.flatMap((source) => planDrain(source, staying)),
@@ -77,8 +74,7 @@ export function removalSteps(view: ClusterView, leaving: readonly LoadedNode[], 
   )
   const rehomes = orphans.map(({ myself }): ReplicateStep => {
     const least = leastReplicas(staying)
-    if (least === undefined)
-      throw new TribRefusal('UNKNOWN_NODE', ['[ERR] There is no other master for the replicas of the removed node.'])
+    if (least === undefined) throw new TribRefusal('UNKNOWN_NODE', [tribMessages.noPrimaryForReplicas])
     staying[staying.indexOf(least)] = { ...least, replicaCount: least.replicaCount + 1 }
     return { do: 'replicate', nodeId: myself.nodeId, primaryId: least.nodeId, previousId: myself.primaryId ?? null }
   })

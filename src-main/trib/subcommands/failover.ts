@@ -1,4 +1,6 @@
 import { carryOut, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change/change.ts'
+import { preflightMessages } from '../messages/preflight.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { chooseNode } from '../node-choice.ts'
 import type { FailoverStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -14,13 +16,10 @@ export interface FailoverRequest extends ChangeRequest {
 export function failOver(request: FailoverRequest): Promise<ChangeOutcome> {
   return withLoadedCluster(request, async (view) => {
     const { node, myself } = request.nodeId === undefined ? view.loaded[0]! : await chooseNode(view, request.nodeId)
-    if (myself.primaryId === undefined)
-      throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Node ${node.name} is a master. Name one of its replicas.`])
+    if (myself.primaryId === undefined) throw new TribRefusal('BAD_ARGUMENT', [tribMessages.isPrimary(node.name)])
     const primary = view.loaded.find((one) => one.myself.nodeId === myself.primaryId)
     if (primary === undefined && request.mode === 'plain')
-      throw new TribRefusal('UNREACHABLE', [
-        `[ERR] The master of ${node.name} cannot be reached. --force fails over without it, and --takeover also without the other masters.`,
-      ])
+      throw new TribRefusal('UNREACHABLE', [preflightMessages.primaryUnreachable(node.name)])
     // The step checks this when its turn comes. A dry run has none, and a refusal here leaves no unfinished operation.
     await refuseUnfitSuccessor(node, primary?.node, request.mode, {
       access: request,

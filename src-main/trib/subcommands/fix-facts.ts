@@ -1,5 +1,6 @@
 import type { ChangeRequest } from '../change/change.ts'
 import type { ClusterView } from '../cluster-view.ts'
+import { repairMessages } from '../messages/repair.ts'
 import { countBySettingImporting, findHidingNodes, type HidingNode } from '../operation/hidden-slots.ts'
 import { readSlotFacts } from '../operation/slot-facts.ts'
 import type { Repair, SlotFact } from '../plan/fix/slot-fact.ts'
@@ -40,6 +41,6 @@ export function withDoubts(repair: Repair, { unseen }: RepairFacts): Repair {
   const names = unseen.map(({ node }) => node.name).join(' and ')
   return {
     ...repair,
-    risk: `Not known yet: keys at ${names} are hidden from a dry run. The repair itself finds them first, and may then take other steps.`,
+    risk: repairMessages.riskUnknown(names),
   }
 }

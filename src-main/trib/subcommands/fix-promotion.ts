@@ -3,20 +3,17 @@ import { asciiUpper } from '../../shared/ascii.ts'
 import { carryOut, type ChangeRequest } from '../change/change.ts'
 import { type ClusterView, type LoadedNode, type MissingNode, loadCluster } from '../cluster-view.ts'
 import type { ClusterNodeLine } from '../../client/replies/nodes.ts'
+import { english, type Message } from '../../shared/message.ts'
 import { replicationFactsIn } from '../../topology/replication/replication-info.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { forgottenPrimaries, missingPrimaries, refuseServingPrimaries } from '../lost-primaries.ts'
+import { repairMessages } from '../messages/repair.ts'
 import { TribRefusal } from '../refusal.ts'
 import { missedSeconds } from '../replica-age.ts'
 import { replicaHolding } from '../replica-link.ts'
 
 /** How long fix waits for replicas to take over by themselves. An election takes them a few times the node timeout. */
 const ELECTION_MS = 4000
-const RISK = 'writes the master acknowledged in its last moments and had not passed on are lost.'
-const STALE_RISK = 'all writes since the replica lost its link are lost, even if the master returns.'
-const TAKEOVER_RISK =
-  'if the other masters are only cut off from here, all writes that this master has taken since are lost when they meet again.'
-const EMPTY_RISK = 'all keys of that master are lost, even if it returns.'
 
 interface PromotionRequest extends ChangeRequest {
   readonly withUnreachable?: boolean | undefined
@@ -101,17 +98,10 @@ async function bestSuccessor(
   const missedS = Math.min(best.missedS, latest.missedS)
   if ((!best.hasNeverSynced && missedS === 0) || withUnreachable === true) return { ...best, isStale: missedS > 0 }
   if (missedS > 0) {
-    const gap =
-      missedS === Infinity ? 'has had no link since its own start' : `had lost its link at least ${missedS} s earlier`
-    throw new TribRefusal('NOT_REPAIRED', [
-      `*** Master ${dead.nodeId} is gone, and its replica ${best.node.name} ${gap}. If it took over, the master would drop its later writes when it returns.`,
-      '    Bring the master back. To give these writes up instead, use the --fix-with-unreachable-masters option.',
-    ])
+    const gap = missedS === Infinity ? repairMessages.neverLinked : repairMessages.linkLostEarlier(missedS)
+    throw new TribRefusal('NOT_REPAIRED', [repairMessages.replicaStale(dead.nodeId, best.node.name, gap)])
   }
-  throw new TribRefusal('NOT_REPAIRED', [
-    `*** Master ${dead.nodeId} is gone, and its replica ${best.node.name} has never synced with it. If it took over, the master would drop its keys when it returns.`,
-    '    Bring the master back. To give its keys up instead, use the --fix-with-unreachable-masters option.',
-  ])
+  throw new TribRefusal('NOT_REPAIRED', [repairMessages.replicaNeverSynced(dead.nodeId, best.node.name)])
 }
 
 async function afterElection(view: ClusterView, request: PromotionRequest): Promise<ClusterView> {
@@ -133,19 +123,16 @@ function primariesIn({ loaded, missing }: ClusterView): { readonly voters: numbe
 function refuseMinority(view: ClusterView): void {
   const { voters, lost } = primariesIn(view)
   if (voters > lost) return
-  throw new TribRefusal('NOT_REPAIRED', [
-    `*** Only ${voters} of ${voters + lost} masters can be reached. The others may be serving clients behind a network partition, and would drop those writes if replicas took over here.`,
-    '    Run fix where most masters can be reached. If they are really gone, use the --fix-with-unreachable-masters option.',
-  ])
+  throw new TribRefusal('NOT_REPAIRED', [repairMessages.noMajority(voters, voters + lost)])
 }
 
 function riskOf(
   { hasNeverSynced, isStale }: Pick<Successor, 'hasNeverSynced' | 'isStale'>,
   hasMajority: boolean,
-): string {
-  if (hasNeverSynced) return EMPTY_RISK
-  if (isStale) return STALE_RISK
-  return hasMajority ? RISK : TAKEOVER_RISK
+): Message {
+  if (hasNeverSynced) return repairMessages.allKeysLost
+  if (isStale) return repairMessages.staleWritesLost
+  return hasMajority ? repairMessages.lastWritesLost : repairMessages.partitionWritesLost
 }
 
 async function promote(
@@ -159,12 +146,12 @@ async function promote(
   const isKnown = view.loaded.every(({ lines }) => lines.some(({ nodeId }) => nodeId === dead.nodeId))
   const mode = voters > lost && dead.slotRanges.length > 0 && isKnown ? 'force' : 'takeover'
   const { onEvent, confirm, isDryRun } = request
-  const found = `Master ${dead.nodeId} is gone; its replica ${node.name} has ${hasNeverSynced ? 'none of ' : ''}its keys`
+  const found = repairMessages.primaryGone(dead.nodeId, node.name, hasNeverSynced)
   const risk = riskOf({ hasNeverSynced, isStale }, voters > lost)
   onEvent({ kind: 'repair', why: found, risk })
   onEvent({ kind: 'step', text: found })
   onEvent({ kind: 'note', text: `    Command: CLUSTER FAILOVER ${asciiUpper(mode)} at ${node.name}` })
-  onEvent({ kind: 'note', text: `    Risk: ${risk}` })
+  onEvent({ kind: 'note', text: `    Risk: ${english(risk)}` })
   if (isDryRun !== true && confirm !== undefined && !(await confirm("Make it the master? (type 'yes' to accept): ")))
     return 0
   const outcome = await carryOut(

@@ -1,5 +1,6 @@
 import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import { setTimeout as delay } from 'node:timers/promises'
+import { english, hasCode, type Message } from '../../shared/message.ts'
 import { carryOut, type ChangeOutcome, type ChangeRequest } from '../change/change.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import type { Finding } from '../event.ts'
@@ -9,11 +10,12 @@ import { missingPrimaries, refuseServingPrimaries } from '../lost-primaries.ts'
 import { splitHeadline, type SplitKeys } from '../mover/split-keys.ts'
 import { findHidingNodes, hiddenKeyFindings } from '../operation/hidden-slots.ts'
 import { resumeOperation, rollBackOperation } from '../operation/run-operation.ts'
-import { planBelief, planRivalClaims, planStray, STRAY_RISK } from '../plan/fix/contested-slots.ts'
+import { planBelief, planRivalClaims, planStray } from '../plan/fix/contested-slots.ts'
 import { planOpenSlot } from '../plan/fix/open-slot.ts'
 import type { Repair, SlotFact } from '../plan/fix/slot-fact.ts'
 import { ownersFirst, planCoverage } from '../plan/fix/uncovered-slots.ts'
 import { rangesOf, countSlots, rangesText } from '../../shared/slots.ts'
+import { repairMessages } from '../messages/repair.ts'
 import type { Step } from '../plan/step.ts'
 import { TribRefusal, type TribRefusalCode } from '../refusal.ts'
 import { CANNOT_MOVE_ON } from '../steps/move-slots.ts'
@@ -41,7 +43,7 @@ export interface FixResult {
   readonly findings: CheckResult['findings']
   readonly repairCount: number
   /** Repairs that were refused or failed, with the reason. */
-  readonly refusals: readonly string[]
+  readonly refusals: readonly Message[]
 }
 
 const SLOTS = Array.from({ length: SLOT_COUNT }, (_, slot) => slot)
@@ -50,9 +52,11 @@ const GOSSIP_MS = 3000
 /** The same for replicas, which can't be told. With a node timeout of 15 s, a node may not hear from another for half of that (clusterCron). */
 const REPLICA_GOSSIP_MS = 10_000
 
-const REPLACE_RISK =
-  'If a key is at two nodes with different values, the value that moves replaces the other, which is saved first (--replace).'
-
+const STOP_AT_DIFFERENCE = [
+  repairMessages.movesInBatches,
+  repairMessages.stopsAtDifference,
+  repairMessages.stopsAtStrayDifference,
+]
 /** Failures that stop one repair, but not the others. */
 const TOLD: readonly TribRefusalCode[] = [...CANNOT_MOVE_ON, 'BUSY_KEYS', 'MOVE_FAILED', 'COMMAND_FAILED', 'NEEDS_FIX']
 
@@ -114,7 +118,7 @@ function hasStrays(facts: readonly SlotFact[]): boolean {
 
 class FixRun {
   repairCount = 0
-  readonly refusals: string[] = []
+  readonly refusals: Message[] = []
   private readonly request: FixRequest
 
   constructor(request: FixRequest) {
@@ -172,7 +176,7 @@ class FixRun {
       kind: 'finding',
       code: 'UNCOVERED_SLOTS',
       level: 'error',
-      sentence: 'Not all 16384 slots are covered by nodes.',
+      sentence: repairMessages.uncovered(SLOT_COUNT),
       details: [],
     })
     await this.refuseUnreachable(view, 'slots coverage')
@@ -212,7 +216,7 @@ class FixRun {
     for (const slot of stray) await this.apply(view, [planStray(slot, facts.get(slot)!)])
     for (const finding of hiddenKeyFindings(unseen)) {
       onEvent({ kind: 'finding', ...finding })
-      onEvent({ kind: 'repair', why: finding.sentence, risk: STRAY_RISK })
+      onEvent({ kind: 'repair', why: finding.sentence, risk: repairMessages.stopsAtStrayDifference })
     }
     if (searchMultipleOwners === true && isClean) onEvent({ kind: 'ok', text: 'No multiple owners found.' })
   }
@@ -224,8 +228,8 @@ class FixRun {
 
   /** Reports a node that was away while others were repaired. */
   notSeen(name: string): void {
-    const refusal = `${name} was away during the repair, and what it serves was not looked at. Run fix again once it is back.`
-    this.request.onEvent({ kind: 'note', text: `*** ${refusal}` })
+    const refusal = repairMessages.awayMeanwhile(name)
+    this.request.onEvent({ kind: 'note', text: `*** ${english(refusal)}` })
     this.refusals.push(refusal)
   }
 
@@ -257,7 +261,7 @@ class FixRun {
       if (!(error instanceof TribRefusal) || !TOLD.includes(error.code)) throw error
       for (const line of error.lines) this.request.onEvent({ kind: 'note', text: line })
       if (await this.givesBack(error, steps)) this.repairCount += repairs.length
-      else this.refusals.push(error.message)
+      else this.refusals.push(error.text)
     }
   }
 
@@ -302,8 +306,8 @@ class FixRun {
   }
 
   private withTrueRisk(repair: Repair): Repair {
-    return this.request.settings?.replace === true && repair.risk.includes('different values stops the repair')
-      ? { ...repair, risk: REPLACE_RISK }
+    return this.request.settings?.replace === true && STOP_AT_DIFFERENCE.some((entry) => hasCode(repair.risk, entry))
+      ? { ...repair, risk: repairMessages.valuesReplaced }
       : repair
   }
 
@@ -323,10 +327,7 @@ class FixRun {
     const lost = missingPrimaries(view)
     await refuseServingPrimaries(view, lost)
     if (lost.length === 0 || this.request.withUnreachable === true) return
-    throw new TribRefusal('NOT_REPAIRED', [
-      `*** Fixing ${what} with ${lost.length} unreachable masters is dangerous: slots about masters that are not reachable would count as not covered and be given to the reachable nodes.`,
-      '    This can cause data loss and is rarely what you want to do. If you really want to proceed use the --fix-with-unreachable-masters option.',
-    ])
+    throw new TribRefusal('NOT_REPAIRED', [repairMessages.unreachablePrimaries(what, lost.length)])
   }
 }
 

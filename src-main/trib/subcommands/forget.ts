@@ -1,5 +1,6 @@
 import { carryOut, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change/change.ts'
 import type { ClusterView } from '../cluster-view.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { addressesOf, findMember, type KnownMember } from '../node-choice.ts'
 import { refuseForgettingKeys } from '../preflight/open-slots.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -16,12 +17,10 @@ export interface ForgetRequest extends ChangeRequest {
 export function forgetNode(request: ForgetRequest): Promise<ChangeOutcome> {
   return withLoadedCluster(request, async (view) => {
     const gone = await findMember(listedByAny(view), request.nodeId, 1)
-    if (gone === undefined) throw new TribRefusal('UNKNOWN_NODE', [`[ERR] No such node ID ${request.nodeId}`])
+    if (gone === undefined) throw new TribRefusal('UNKNOWN_NODE', [tribMessages.noSuchNode(request.nodeId)])
     const { nodeId } = gone
     if (view.loaded.some(({ myself }) => myself.nodeId === nodeId))
-      throw new TribRefusal('BAD_ARGUMENT', [
-        `[ERR] Node ${nodeId} answers. Remove it with del-node, or it will come back.`,
-      ])
+      throw new TribRefusal('BAD_ARGUMENT', [tribMessages.stillAnswers(nodeId)])
     refuseForgettingKeys(view, nodeId)
     request.onEvent({ kind: 'step', text: 'Sending CLUSTER FORGET messages to the cluster...' })
     return carryOut(view, { kind: 'forget', steps: [{ do: 'forget', nodeId }] }, request)

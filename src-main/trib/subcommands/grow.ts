@@ -8,6 +8,7 @@ import {
   type ChangeRequest,
 } from '../change/change.ts'
 import type { ClusterView } from '../cluster-view.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { planPrimaries } from '../operation/cluster-plan-view.ts'
 import { allocateReplicas, interleaveHosts } from '../plan/allocate-replicas.ts'
 import type { PlannedNode } from '../plan/operation-plan.ts'
@@ -31,9 +32,7 @@ export function grow(request: GrowRequest): Promise<ChangeOutcome> {
     const newcomers = await planNewcomers(request.newcomers, view, request)
     const primaryCount = Math.floor(newcomers.length / (request.replicas + 1))
     if (primaryCount === 0)
-      throw new TribRefusal('BAD_ARGUMENT', [
-        `[ERR] ${newcomers.length} node(s) are not enough for one primary with ${request.replicas} replica(s).`,
-      ])
+      throw new TribRefusal('BAD_ARGUMENT', [tribMessages.tooFewForShard(newcomers.length, request.replicas)])
     const interleaved = interleaveHosts(newcomers)
     const primaries = interleaved.slice(0, primaryCount)
     const placements = allocateReplicas(primaries, interleaved.slice(primaryCount), request.replicas)

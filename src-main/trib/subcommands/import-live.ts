@@ -12,7 +12,7 @@ import { findSource, type WantedSource } from '../import/live/find-source.ts'
 import { lookAtSource, overwriteQuestion } from '../import/describe-source.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { LiveSource } from '../import/live/live-source.ts'
-import { rewriteWarning } from '../import/live/live-words.ts'
+import { importMessages } from '../messages/import.ts'
 import type { ImportLiveStep } from '../plan/step.ts'
 
 export interface ImportLiveRequest extends ChangeRequest {
@@ -44,11 +44,11 @@ export function importLiveFrom(request: ImportLiveRequest): Promise<ChangeOutcom
     // Refuses a server that can't tell its changes, before there is a journal.
     const primary = await LiveSource.open(source, access, { onEvent, signal: request.signal })
     const configFile = (await infoOf(primary.node, 'server').finally(() => primary.close())).get('config_file') ?? ''
-    if (configFile !== '') onEvent({ kind: 'warning', text: rewriteWarning(primary.name) })
+    if (configFile !== '') onEvent({ kind: 'warning', text: importMessages.rewritesConfig(primary.name) })
     if (primary.name !== formatAddress(source))
       onEvent({
         kind: 'warning',
-        text: `${formatAddress(source)} is a replica. Its primary ${primary.name} is copied, and takes no writes after the switch-over.`,
+        text: importMessages.sourceIsReplica(formatAddress(source), primary.name),
       })
     const recordPath = join(request.journalFolder, `import-${randomBytes(8).toString('hex')}.copies`)
     const step: ImportLiveStep = {

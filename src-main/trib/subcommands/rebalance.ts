@@ -7,6 +7,7 @@ import {
   type ChangeOutcome,
   type ChangeRequest,
 } from '../change/change.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { findNode } from '../node-choice.ts'
 import { planPrimaries } from '../operation/cluster-plan-view.ts'
 import { readSlotLoads, type LoadMeasure } from '../operation/slot-loads.ts'
@@ -44,7 +45,7 @@ export function rebalance(request: RebalanceRequest): Promise<ChangeOutcome> {
       if (isLeftOut)
         request.onEvent({
           kind: 'warning',
-          text: `${node.name} has no slots, so its weight counts only with --use-empty-masters.`,
+          text: tribMessages.weightIgnored(node.name),
         })
     }
     const moves = await planned(view, involved, request)
@@ -68,8 +69,7 @@ async function planned(
   const by = request.by ?? 'slots'
   if (by !== 'slots') return plannedByLoad(view, involved, by, thresholdPercent, request)
   const plan = planRebalance(involved, thresholdPercent)
-  if (plan.kind === 'no-weight')
-    throw new TribRefusal('BAD_ARGUMENT', ['*** Every node has the weight 0, so none can take the slots.'])
+  if (plan.kind === 'no-weight') throw new TribRefusal('BAD_ARGUMENT', [tribMessages.allWeightsZero])
   if (plan.kind === 'balanced') return sayBalanced(thresholdPercent, request)
   request.onEvent({
     kind: 'step',
@@ -91,7 +91,7 @@ async function plannedByLoad(
   if (plan.length === 0)
     return void request.onEvent({
       kind: 'warning',
-      text: 'The load is uneven, but every slot that could move is too heavy to even it out.',
+      text: tribMessages.slotsTooHeavy,
     })
   request.onEvent({ kind: 'step', text: `Rebalancing across ${involved.length} nodes by ${by}` })
   return plan
@@ -115,7 +115,7 @@ async function readWeights(view: ClusterView, texts: readonly string[]): Promise
     const name = text.slice(0, equals)
     const found = await findNode(view, name)
     if (found === undefined || found.myself.role === 'replica')
-      throw new TribRefusal('UNKNOWN_NODE', [`*** No such master node ${name}`])
+      throw new TribRefusal('UNKNOWN_NODE', [tribMessages.noSuchWeightedNode(name)])
     weights.set(found.myself.nodeId, weight)
   }
   return weights

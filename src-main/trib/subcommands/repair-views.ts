@@ -1,6 +1,8 @@
 import { formatAddress } from '../../shared/address.ts'
+import type { Message } from '../../shared/message.ts'
 import type { ChangeRequest } from '../change/change.ts'
 import { loadCluster, type ClusterView, type MissingNode } from '../cluster-view.ts'
+import { repairMessages } from '../messages/repair.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import { TribRefusal } from '../refusal.ts'
 import { asRefusal } from '../trib-node.ts'
@@ -46,7 +48,7 @@ export class RepairViews {
     const closeLatest = (): void => {
       if (latest !== undefined && 'close' in latest) latest.close()
     }
-    const look = async (): Promise<string | undefined> => {
+    const look = async (): Promise<Message | undefined> => {
       closeLatest()
       const found = await loadCluster(this.request.seed, this.request).catch(expectRefusal)
       latest = found
@@ -63,15 +65,13 @@ export class RepairViews {
   }
 
   /** What to wait for; undefined if waiting would not help. */
-  private whatIsAway(latest: ClusterView | TribRefusal): string | undefined {
-    if (latest instanceof TribRefusal) return this.answered.size === 0 ? undefined : latest.message
+  private whatIsAway(latest: ClusterView | TribRefusal): Message | undefined {
+    if (latest instanceof TribRefusal) return this.answered.size === 0 ? undefined : latest.text
     // A node that the cluster has marked as failed is not restarting.
     const away = this.goneFrom(latest)
       .filter(({ line }) => !line.flags.has('fail'))
       .map(({ line }) => formatAddress(line.address))
-    return away.length === 0
-      ? undefined
-      : `${away.join(', ')} answered a moment ago and does not now; it may be restarting.`
+    return away.length === 0 ? undefined : repairMessages.mayBeRestarting(away.join(', '))
   }
 
   private goneFrom({ missing }: ClusterView): MissingNode[] {

@@ -1,4 +1,5 @@
 import { asciiUpper } from '../../shared/ascii.ts'
+import { english } from '../../shared/message.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import type { TribListener } from '../event.ts'
 import type { Repair } from '../plan/fix/slot-fact.ts'
@@ -13,11 +14,11 @@ export function announceRepair({ lines, why, risk, steps }: Repair, view: Cluste
   for (const line of lines)
     onEvent(line.startsWith('>>> ') ? { kind: 'step', text: line.slice(4) } : { kind: 'note', text: line })
   onEvent({ kind: 'repair', why, risk })
-  onEvent({ kind: 'note', text: `    Why: ${why}` })
+  onEvent({ kind: 'note', text: `    Why: ${english(why)}` })
   const commands = steps.flatMap((step) => commandsOf(step, view))
   for (const command of commands.slice(0, MAX_COMMANDS)) onEvent({ kind: 'note', text: `    Command: ${command}` })
   if (commands.length > MAX_COMMANDS) onEvent({ kind: 'note', text: `    and ${commands.length - MAX_COMMANDS} more` })
-  onEvent({ kind: 'note', text: `    Risk: ${risk}` })
+  onEvent({ kind: 'note', text: `    Risk: ${english(risk)}` })
 }
 
 function commandsOf(step: Step, view: ClusterView): string[] {

@@ -1,4 +1,5 @@
 import { carryOut, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change/change.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { chooseNode } from '../node-choice.ts'
 import { TribRefusal } from '../refusal.ts'
 
@@ -13,12 +14,10 @@ export function replicateNode(request: ReplicateRequest): Promise<ChangeOutcome>
     const replica = await chooseNode(view, request.nodeId)
     const primary = await chooseNode(view, request.primaryId)
     if (primary.myself.role === 'replica')
-      throw new TribRefusal('UNKNOWN_NODE', [`[ERR] Node ${primary.node.name} is a replica itself.`])
-    if (replica === primary) throw new TribRefusal('BAD_ARGUMENT', ['[ERR] A node cannot be its own replica.'])
+      throw new TribRefusal('UNKNOWN_NODE', [tribMessages.isReplica(primary.node.name)])
+    if (replica === primary) throw new TribRefusal('BAD_ARGUMENT', [tribMessages.ownReplica])
     if (replica.myself.slotRanges.length > 0)
-      throw new TribRefusal('NODE_HAS_SLOTS', [
-        `[ERR] Node ${replica.node.name} serves slots: reshard them away first.`,
-      ])
+      throw new TribRefusal('NODE_HAS_SLOTS', [tribMessages.servesSlots(replica.node.name)])
     request.onEvent({ kind: 'step', text: `${replica.node.name} as replica of ${primary.node.name}` })
     const step = {
       do: 'replicate',

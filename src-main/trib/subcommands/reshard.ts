@@ -16,6 +16,7 @@ import { computeReshardTable, movesOfTable, tableOfSlots, type ReshardRow } from
 import { TribRefusal } from '../refusal.ts'
 import { linesOf } from '../transcript/lines.ts'
 import { SLOT_COUNT } from '../../shared/key-slot.ts'
+import { tribMessages } from '../messages/trib.ts'
 
 export interface ReshardRequest extends ChangeRequest {
   readonly slotCount?: number | undefined
@@ -54,13 +55,11 @@ export function reshard(request: ReshardRequest): Promise<ChangeOutcome> {
 async function choose(view: ClusterView, request: ReshardRequest): Promise<ReshardChoice> {
   const slotCount = request.slotCount ?? (await askSlotCount(request))
   if (!Number.isInteger(slotCount) || slotCount < 1 || slotCount > SLOT_COUNT)
-    throw new TribRefusal('BAD_ARGUMENT', [
-      `*** The number of slots must be from 1 to ${SLOT_COUNT}, not ${slotCount}.`,
-    ])
+    throw new TribRefusal('BAD_ARGUMENT', [tribMessages.badSlotCount(SLOT_COUNT, slotCount)])
   const target = await choosePrimary(view, request.to ?? (await askFor(WHO_RECEIVES, request)))
   const sources =
     request.from === undefined ? await askSources(view, target, request) : await sourcesOf(request.from, view, target)
-  if (sources.length === 0) throw new TribRefusal('NO_SOURCES', ['*** No source nodes given, operation aborted.'])
+  if (sources.length === 0) throw new TribRefusal('NO_SOURCES', [tribMessages.noSources])
   return { slotCount, target, sources, table: tableOf(view, sources, slotCount) }
 }
 
@@ -116,8 +115,7 @@ async function askSources(view: ClusterView, target: LoadedNode, request: Reshar
 async function sourcesOf(from: readonly string[], view: ClusterView, target: LoadedNode): Promise<LoadedNode[]> {
   if (from.includes('all')) return view.loaded.filter((one) => one.myself.role !== 'replica' && one !== target)
   const sources = await Promise.all(from.map((text) => choosePrimary(view, text)))
-  if (sources.includes(target))
-    throw new TribRefusal('BAD_ARGUMENT', ['*** It is not possible to use the target node as source node.'])
+  if (sources.includes(target)) throw new TribRefusal('BAD_ARGUMENT', [tribMessages.targetIsSource])
   return [...new Set(sources)]
 }
 

@@ -6,6 +6,7 @@ import {
   type ChangeRequest,
 } from '../change/change.ts'
 import type { ClusterView, LoadedNode } from '../cluster-view.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { stepWords } from '../plan/step-words.ts'
 import type { AgreedStep, Step } from '../plan/step.ts'
 import { usersOf } from '../preflight/users.ts'
@@ -58,10 +59,7 @@ function primarySteps(view: ClusterView, restartOf: (nodeId: string) => Step): S
     .flatMap(({ myself: { nodeId, slotRanges }, node }): Step[] => {
       if (slotRanges.length === 0) return [restartOf(nodeId)]
       const successor = replicasOf(view).find(({ myself }) => myself.primaryId === nodeId)?.myself.nodeId
-      if (successor === undefined)
-        throw new TribRefusal('BAD_ARGUMENT', [
-          `[ERR] Node ${node.name} has no replica that could take over while it restarts. Give it one first.`,
-        ])
+      if (successor === undefined) throw new TribRefusal('BAD_ARGUMENT', [tribMessages.noReplicaForRestart(node.name)])
       for (const [id, primaryId] of primaryIds) if (primaryId === nodeId) primaryIds.set(id, successor)
       primaryIds.set(successor, null).set(nodeId, successor)
       const agreed: AgreedStep = {

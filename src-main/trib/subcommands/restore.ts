@@ -9,6 +9,8 @@ import { carryOut, withLoadedCluster, type ChangeOutcome, type ChangeRequest } f
 import type { RestoreKeysStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import { plural } from '../../shared/plural.ts'
+import { backupMessages } from '../messages/backup.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { reportCheck } from './check.ts'
 
 export interface RestoreRequest extends ChangeRequest {
@@ -34,7 +36,7 @@ export async function restore(request: RestoreRequest): Promise<ChangeOutcome> {
   return withLoadedCluster(request, async (view) => {
     const { findings } = reportCheck(view, request)
     if (findings.some(({ level }) => level === 'error'))
-      throw new TribRefusal('NEEDS_FIX', ['*** Please fix your cluster problems before restoring'])
+      throw new TribRefusal('NEEDS_FIX', [tribMessages.needsFix('restoring')])
     const survey = await RestoreSurvey.of(files, new KeyOwners(view.loaded), request)
     await survey.incoming.refuseUnfit(request.folder, request)
     announce(survey, request)
@@ -68,12 +70,12 @@ function announce(
   if (replace === true && presentCount > 0)
     onEvent({
       kind: 'warning',
-      text: `The cluster has ${plural(presentCount, 'key')} of this backup already. Their values are saved, and then overwritten.`,
+      text: backupMessages.overwrites(presentCount),
     })
   if (renewsTtl === true && hasExpiringFields)
     onEvent({
       kind: 'warning',
-      text: 'Only whole keys get their time to live anew. Fields of hashes keep their expiry times, and may have expired.',
+      text: backupMessages.fieldsKeepExpiry,
     })
   if (isDryRun !== true) return
   if (endedCount > 0) onEvent({ kind: 'warning', text: expiredWords(endedCount, renewsTtl) })

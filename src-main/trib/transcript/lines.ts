@@ -1,4 +1,5 @@
 import { formatDecimalBytes } from '../../shared/format.ts'
+import { english, englishLines } from '../../shared/message.ts'
 import { rangesText } from '../../shared/slots.ts'
 import type { NodeBlock, Progress, TribEvent } from '../event.ts'
 import { staysAfterRollback } from '../plan/stays-after-rollback.ts'
@@ -12,13 +13,13 @@ export function linesOf(event: TribEvent): string[] {
   switch (event.kind) {
     case 'step':
     case 'request':
-      return [`>>> ${event.text}`]
+      return [`>>> ${english(event.text)}`]
     case 'note':
-      return [event.text]
+      return [...englishLines(event.text)]
     case 'ok':
-      return [`[OK] ${event.text}`]
+      return [`[OK] ${english(event.text)}`]
     case 'warning':
-      return [`[WARNING] ${event.text}`]
+      return [`[WARNING] ${english(event.text)}`]
     case 'verified':
       return verifiedLines(event)
     case 'planned-node':
@@ -27,8 +28,8 @@ export function linesOf(event: TribEvent): string[] {
       return nodeLines(event)
     case 'finding':
       return [
-        `[${event.level === 'error' ? 'ERR' : 'WARNING'}] ${event.sentence}`,
-        ...event.details.map((detail) => `   ${detail}`),
+        `[${event.level === 'error' ? 'ERR' : 'WARNING'}] ${english(event.sentence)}`,
+        ...event.details.map((detail) => `   ${english(detail)}`),
       ]
     case 'primary-info':
       return [primaryLine(event)]
@@ -62,7 +63,7 @@ export function linesOf(event: TribEvent): string[] {
         `${staysAfterRollback(event.step) ? 'Stays as it is' : 'Undone'}: step ${event.index + 1} of ${event.stepCount} (${event.step.do})`,
       ]
     case 'waiting':
-      return [`   ${event.text}`]
+      return [`   ${english(event.text)}`]
   }
 }
 

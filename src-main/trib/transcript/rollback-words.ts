@@ -1,4 +1,5 @@
 import type { TribEvent, Verified } from '../event.ts'
+import { tribMessages } from '../messages/trib.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { staysAfterRollback } from '../plan/stays-after-rollback.ts'
 
@@ -6,5 +7,5 @@ import { staysAfterRollback } from '../plan/stays-after-rollback.ts'
 export function rollbackEnd(operationId: string, { steps }: OperationPlan, verified?: Verified): TribEvent {
   if (steps.some(staysAfterRollback))
     return { kind: 'note', text: `*** Operation ${operationId} has ended. Not all of it could be undone: see above.` }
-  return { kind: verified?.isComplete === false ? 'note' : 'ok', text: `Operation ${operationId} is rolled back.` }
+  return { kind: verified?.isComplete === false ? 'note' : 'ok', text: tribMessages.rolledBack(operationId) }
 }

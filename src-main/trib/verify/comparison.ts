@@ -5,6 +5,7 @@ import { waitForTrim } from '../node-keys.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import { slotsOf } from '../../shared/slots.ts'
+import { verifyMessages } from '../messages/verify.ts'
 import { readActivity } from './activity.ts'
 import { firstReading, withReading, type NodeActivity } from './activity-log.ts'
 import { holdersAmong, reachable, shardMembers, unlessGone } from './holders.ts'
@@ -194,7 +195,7 @@ export class Comparison {
       const unserved = this.before.counts.find(([slot]) => !served.has(slot))
       return silentId === undefined || unserved === undefined
         ? undefined
-        : `The keys of slot ${unserved[0]} cannot be verified: ${nodes.nameOf(silentId)} does not answer.`
+        : verifyMessages.slotUnverifiable(unserved[0], nodes.nameOf(silentId))
     })
     return holders
   }

@@ -4,6 +4,7 @@ import { keySlot } from '../../shared/key-slot.ts'
 import { keyFilesIn } from '../backup/backup-folder.ts'
 import { keepAside, unusedFolder } from '../backup/keep-aside.ts'
 import type { SampledKey } from '../key-sample.ts'
+import { verifyMessages } from '../messages/verify.ts'
 import { keySizes } from '../mover/key-sizes.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { readableBytes } from '../read-portions.ts'
@@ -56,7 +57,7 @@ export class FirstBatches {
         if (!(error instanceof TribRefusal)) throw error
         this.context.onEvent({
           kind: 'warning',
-          text: `The first batch moves without a copy on disk: ${error.message}`,
+          text: verifyMessages.noCopyOnDisk(error.text),
         })
       },
     )

@@ -1,4 +1,6 @@
+import type { Message } from '../../shared/message.ts'
 import { rangesOf, rangesText } from '../../shared/slots.ts'
+import { verifyMessages } from '../messages/verify.ts'
 import type { ComparisonContext } from './comparison.ts'
 import { reachable, shardMembers } from './holders.ts'
 import type { VerifiedScope } from './scope.ts'
@@ -7,15 +9,13 @@ import type { VerifiedScope } from './scope.ts'
 export async function openSlotWarnings(
   { nodeIds, sampledSlots = [] }: VerifiedScope,
   { nodes }: ComparisonContext,
-): Promise<string[]> {
+): Promise<Message[]> {
   const moved = new Set(sampledSlots)
   if (moved.size === 0) return []
   return (await reachable(nodes, shardMembers(nodes, nodeIds))).flatMap(({ node, myself }) => {
     const open = [...myself.importing, ...myself.migrating].map(({ slot }) => slot).filter((slot) => moved.has(slot))
     return myself.role === 'replica' || open.length === 0
       ? []
-      : [
-          `Slots ${rangesText(rangesOf(open.sort((a, b) => a - b)))} are still open at ${node.name}. slotscope trib fix closes them.`,
-        ]
+      : [verifyMessages.slotsLeftOpen(rangesText(rangesOf(open.sort((a, b) => a - b))), node.name)]
   })
 }

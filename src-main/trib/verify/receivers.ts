@@ -3,6 +3,8 @@ import type { NodePool } from '../operation/node-pool.ts'
 import { roomAt } from '../preflight/room.ts'
 import { ReplicaWatch } from '../replica-watch.ts'
 import { formatDecimalBytes } from '../../shared/format.ts'
+import type { Message } from '../../shared/message.ts'
+import { verifyMessages } from '../messages/verify.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { ComparisonContext } from './comparison.ts'
 import { unlessGone } from './holders.ts'
@@ -16,7 +18,7 @@ const POLL_MS = 10
 export async function receiverWarnings(
   { before, after, mayOverwrite, changesPrimaries }: Evidence,
   context: ComparisonContext,
-): Promise<string[]> {
+): Promise<Message[]> {
   if (changesPrimaries === true) return []
   const earlier = new Map(before.nodes.map(({ nodeId, keyCount }) => [nodeId, keyCount]))
   const receivers = after.nodes.filter(
@@ -25,24 +27,20 @@ export async function receiverWarnings(
   const found = await Promise.all(
     receivers.map(
       async ({ nodeId, name }) =>
-        (await unlessGone(() => warningsOf(nodeId, context))) ?? [
-          `${name} has stopped answering since its keys were counted.`,
-        ],
+        (await unlessGone(() => warningsOf(nodeId, context))) ?? [verifyMessages.stoppedAnswering(name)],
     ),
   )
   return found.flat()
 }
 
-async function warningsOf(nodeId: string, { nodes, signal }: ComparisonContext): Promise<string[]> {
+async function warningsOf(nodeId: string, { nodes, signal }: ComparisonContext): Promise<Message[]> {
   const node = await nodes.get(nodeId)
   const room = await roomAt(node)
   return [
-    ...((await isReplicated(node, nodes, signal))
-      ? []
-      : [`No replica of ${node.name} has its last keys yet. A failover now would lose them.`]),
+    ...((await isReplicated(node, nodes, signal)) ? [] : [verifyMessages.lastKeysUnreplicated(node.name)]),
     ...(room === undefined || room.evicts || room.excessBytes === 0
       ? []
-      : [`${node.name} holds ${formatDecimalBytes(room.excessBytes)} more than its maxmemory, and refuses writes.`]),
+      : [verifyMessages.overLimit(node.name, formatDecimalBytes(room.excessBytes))]),
   ]
 }
 

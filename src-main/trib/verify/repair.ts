@@ -1,3 +1,4 @@
+import type { Message } from '../../shared/message.ts'
 import { withLoadedCluster, type ChangeRequest } from '../change/change.ts'
 import type { TribEvent } from '../event.ts'
 import { plannedNodes } from '../operation/cluster-plan-view.ts'
@@ -13,7 +14,7 @@ import { SAMPLE_SIZE } from './scope.ts'
  * is gone, and unless a repair was refused, none is left where clients can't reach it.
  * @throws TribRefusal KEYS_MISSING, and whatever `repair` throws
  */
-export async function verifyingRepair<R extends ChangeRequest, T extends { readonly refusals: readonly string[] }>(
+export async function verifyingRepair<R extends ChangeRequest, T extends { readonly refusals: readonly Message[] }>(
   request: R,
   repair: (request: R) => Promise<T>,
 ): Promise<T> {

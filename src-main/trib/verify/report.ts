@@ -1,7 +1,9 @@
+import { english, type Message } from '../../shared/message.ts'
 import { rangesOf, rangesText } from '../../shared/slots.ts'
-import { plural } from '../../shared/plural.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { Verified } from '../event.ts'
+import { tribMessages } from '../messages/trib.ts'
+import { verifyMessages } from '../messages/verify.ts'
 import { keyCountOf, unexplainedChanges, type Evidence, type Verdict } from './verdict.ts'
 
 const NAMED_KEYS = 5
@@ -45,7 +47,7 @@ export function verifiedOf(
 }
 
 /** What is wrong, for a verdict that has failed. */
-export function failureLines(evidence: Evidence, verdict: Verdict): string[] {
+export function failureLines(evidence: Evidence, verdict: Verdict): Message[] {
   const { before, after, activity: nodes, strays } = evidence
   const { hasLostKeys, fewerCount, slots, missing, changed, strandedCount, lostHiddenCount, lostLibraries, activity } =
     verdict
@@ -54,43 +56,32 @@ export function failureLines(evidence: Evidence, verdict: Verdict): string[] {
     .filter(({ nodeId, strayCount }) => strayCount > (earlier.get(nodeId)?.strayCount ?? 0))
     .map(({ name }) => name)
   const facts = [
-    hasLostKeys &&
-      `${plural(fewerCount, 'key')} unaccounted for, in ${slots.length === 1 ? 'slot' : 'slots'} ${slotsText(slots)}.`,
-    strandedCount > 0 &&
-      `${plural(strandedCount, 'key')} left at ${stranding.join(', ')}, where no client can reach them. slotscope trib fix brings them to their owners.`,
-    lostHiddenCount > 0 && `${plural(lostHiddenCount, 'key')} gone that lay at a node which did not serve their slot.`,
-    changed.length > 0 && `${plural(changed.length, 'key')} with another type or expiry: ${namesOf(changed)}.`,
-    lostLibraries.length > 0 && `Function libraries are gone: ${lostLibraries.map(keyText).join(', ')}.`,
-    hasLostKeys && missing.length > 0 && `Missing from the sample: ${namesOf(missing)}.`,
-    hasLostKeys &&
-      nodes.length > 0 &&
-      `Meanwhile ${plural(activity.expired, 'key')} expired, and clients sent ${plural(activity.removals + activity.deletes, 'deleting command')}.`,
+    hasLostKeys && verifyMessages.keysUnaccounted(fewerCount, slots.length, slotsText(slots)),
+    strandedCount > 0 && verifyMessages.keysStranded(strandedCount, stranding.join(', ')),
+    lostHiddenCount > 0 && verifyMessages.strayKeysGone(lostHiddenCount),
+    changed.length > 0 && verifyMessages.keysAltered(changed.length, namesOf(changed)),
+    lostLibraries.length > 0 && verifyMessages.librariesGone(lostLibraries.map(keyText).join(', ')),
+    hasLostKeys && missing.length > 0 && verifyMessages.missingFromSample(namesOf(missing)),
+    hasLostKeys && nodes.length > 0 && verifyMessages.meanwhile(activity.expired, activity.removals + activity.deletes),
     ...disturbanceLines(evidence),
   ].filter((line) => line !== false)
-  return facts.map((line, i) => (i === 0 ? `[ERR] Verification failed: ${line}` : `      ${line}`))
+  return facts.map((line, i) => (i === 0 ? verifyMessages.failed(line) : tribMessages.detail(line)))
 }
 
-export function changeWarnings(evidence: Evidence): string[] {
+export function changeWarnings(evidence: Evidence): Message[] {
   const keys = unexplainedChanges(evidence)
-  return keys.length === 0
-    ? []
-    : [
-        `${keys.length} keys of the sample have another type or expiry, and the servers' counters do not show that clients changed them: ${namesOf(keys)}.`,
-      ]
+  return keys.length === 0 ? [] : [verifyMessages.sampleAltered(keys.length, namesOf(keys))]
 }
 
 /** What has happened to the nodes that may have cost keys. */
-export function disturbanceLines({ activity: nodes }: Evidence): string[] {
-  const where = (holds: (node: (typeof nodes)[number]) => boolean, words: string): string[] =>
-    nodes.filter(holds).map(({ name }) => `${name} ${words}`)
+export function disturbanceLines({ activity: nodes }: Evidence): Message[] {
+  const where = (holds: (node: (typeof nodes)[number]) => boolean, say: (node: string) => Message): Message[] =>
+    nodes.filter(holds).map(({ name }) => say(name))
   return [
-    ...where(({ since }) => since.streamErrors > 0, 'could not load all that it was sent: see its log.'),
-    ...where(({ since, wasPrimary }) => wasPrimary && since.flushes > 0, 'was flushed meanwhile.'),
-    ...where(({ hasRestarted }) => hasRestarted, 'was restarted meanwhile.'),
-    ...where(
-      ({ startedAsPrimary, wasPrimary }) => wasPrimary && !startedAsPrimary,
-      'has taken over from its master meanwhile.',
-    ),
+    ...where(({ since }) => since.streamErrors > 0, verifyMessages.streamErrors),
+    ...where(({ since, wasPrimary }) => wasPrimary && since.flushes > 0, verifyMessages.flushed),
+    ...where(({ hasRestarted }) => hasRestarted, verifyMessages.restarted),
+    ...where(({ startedAsPrimary, wasPrimary }) => wasPrimary && !startedAsPrimary, verifyMessages.tookOver),
   ]
 }
 
@@ -99,12 +90,12 @@ function slotsText(slots: readonly number[]): string {
   return `${rangesText(ranges.slice(0, NAMED_RANGES))}${ranges.length > NAMED_RANGES ? `,… (${slots.length} slots)` : ''}`
 }
 
-function namesOf(keys: Verdict['missing']): string {
+function namesOf(keys: Verdict['missing']): Message {
   const names = keys
     .slice(0, NAMED_KEYS)
     .map(({ key, type }) => `${keyText(key)} (${keyText(type)})`)
     .join(', ')
-  return keys.length > NAMED_KEYS ? `${names} and ${keys.length - NAMED_KEYS} more` : names
+  return keys.length > NAMED_KEYS ? tribMessages.andMore(names, keys.length - NAMED_KEYS) : names
 }
 
 /** The whole of a failure, for a file: every slot with its counts, and every key that is known to be missing. */
@@ -116,5 +107,5 @@ export function failureReport(evidence: Evidence, verdict: Verdict): string {
   const keys = verdict.missing.map(
     ({ database, key, type }) => `missing in database ${database}: ${keyText(key)} (${keyText(type)})`,
   )
-  return `${[...failureLines(evidence, verdict), '', ...slots, ...keys].join('\n')}\n`
+  return `${[...failureLines(evidence, verdict).map(english), '', ...slots, ...keys].join('\n')}\n`
 }

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import type { Message } from '../../shared/message.ts'
 import type { Arrived, TribEvent, Verified } from '../event.ts'
 import type { OperationContext, OperationVerification } from '../operation/operation-context.ts'
 import { settle } from '../operation/settle.ts'
@@ -8,7 +9,7 @@ import type { SlotMove } from '../plan/plan-primary.ts'
 import { canBeUndoneLater } from '../plan/stays-after-rollback.ts'
 import { TribRefusal } from '../refusal.ts'
 import { shellLine } from '../shell-line.ts'
-import { plural } from '../../shared/plural.ts'
+import { verifyMessages } from '../messages/verify.ts'
 import type { TribNode } from '../trib-node.ts'
 import { Arrivals } from './arrivals.ts'
 import { loadBaseline, removeBaseline, saveBaseline } from './baseline.ts'
@@ -168,10 +169,7 @@ class Verification implements OperationVerification {
   refuseAbsent(text: string): void {
     const { acceptsMissingKeys, operationId } = this.request
     if (acceptsMissingKeys || mayHaveRemovedKeys(Object.values(this.comparison.activity))) return this.doubt(text)
-    throw new TribRefusal('KEYS_MISSING', [
-      `[ERR] ${text}`,
-      `      Bring them back first, or go on without them: slotscope trib resume ${operationId} --accept-missing-keys`,
-    ])
+    throw new TribRefusal('KEYS_MISSING', [verifyMessages.bringNodesBack(text, operationId)])
   }
 
   watchServer(server: TribNode): Promise<void> {
@@ -187,7 +185,7 @@ class Verification implements OperationVerification {
     this.refuseLoss(await this.comparison.compareAll())
   }
 
-  doubt(text: string): void {
+  doubt(text: Message): void {
     this.hasDoubts = true
     this.context.onEvent({ kind: 'warning', text })
   }
@@ -209,18 +207,14 @@ class Verification implements OperationVerification {
     if (this.givenUp !== undefined && countOf((await this.givenUp.comparison.compareAll()).verdict) === 0)
       this.writtenOffCount -= this.givenUp.count
     await this.watchOtherShards()
-    for (const { name, count } of this.others.evictions)
-      this.doubt(`${name} has evicted ${plural(count, 'key')} meanwhile.`)
+    for (const { name, count } of this.others.evictions) this.doubt(verifyMessages.evicted(name, count))
     for (const text of await receiverWarnings(compared.evidence, this.context)) this.doubt(text)
     for (const text of [...changeWarnings(compared.evidence), ...(await openSlotWarnings(this.scope, this.context))])
       this.doubt(text)
     if (compared.verdict.outcome === 'unsure') for (const text of disturbanceLines(compared.evidence)) this.doubt(text)
     const hiddenCount =
       this.request.plan.kind === 'fix' && this.request.isOneOfSeries !== true ? newlyHiddenCount(compared.evidence) : 0
-    if (hiddenCount > 0)
-      this.doubt(
-        `No client can reach ${plural(hiddenCount, 'key')} now. slotscope trib fix brings them to the nodes that serve their slots.`,
-      )
+    if (hiddenCount > 0) this.doubt(verifyMessages.keysUnreachable(hiddenCount))
     const verified = verifiedOf(compared.evidence, compared.verdict, this.writtenOffCount)
     return {
       ...verified,
@@ -251,10 +245,7 @@ class Verification implements OperationVerification {
     if (!this.request.acceptsMissingKeys)
       throw new TribRefusal(
         'KEYS_MISSING',
-        [
-          ...failureLines(evidence, verdict),
-          `      Bring them back first, or go on without them: slotscope trib resume ${this.request.operationId} --accept-missing-keys`,
-        ],
+        [...failureLines(evidence, verdict), verifyMessages.bringKeysBack(this.request.operationId)],
         this.request.operationId,
       )
     this.givenUp = { comparison: this.comparison, count: countOf(verdict) }
@@ -266,14 +257,13 @@ class Verification implements OperationVerification {
     if (verdict.outcome !== 'failed') return
     const path = pathOf(this.request, 'txt')
     writeFileSync(path, failureReport(evidence, verdict), { mode: 0o600 })
-    const saved = this.firstBatches.folders.map(
-      (folder) =>
-        `      The keys of a first batch were saved before they moved. Once a node that can load them serves the slots: ${shellLine(['restore', 'HOST:PORT', folder])}`,
+    const saved = this.firstBatches.folders.map((folder) =>
+      verifyMessages.firstBatchSaved(shellLine(['restore', 'HOST:PORT', folder])),
     )
     const refusal = new TribRefusal('KEYS_MISSING', [
       ...failureLines(evidence, verdict),
       ...saved,
-      `      The counts of each slot are in ${path}`,
+      verifyMessages.countsSaved(path),
     ])
     this.failure = { count: countOf(verdict), refusal }
     throw refusal
@@ -285,10 +275,7 @@ class Verification implements OperationVerification {
     const count = (now?.since.evicted ?? 0) - (this.evictedEarlier[targetId]?.since.evicted ?? 0)
     if (now === undefined || count <= 0 || this.context.settings.allowsEviction === true) return
     this.evictedCounts.set(targetId, count)
-    throw new TribRefusal('KEYS_MISSING', [
-      `[ERR] Verification failed: ${now.name} has evicted ${plural(count, 'key')} while it received ${received}.`,
-      '      Raise its maxmemory, or allow that with --allow-eviction.',
-    ])
+    throw new TribRefusal('KEYS_MISSING', [verifyMessages.evictedWhileReceiving(now.name, count, received)])
   }
 
   private save(isAtRest: boolean): void {

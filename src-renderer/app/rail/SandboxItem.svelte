@@ -35,7 +35,7 @@
       return app.messages.start.readyIn(formatDuration(Math.round(sandbox.readyMs)))
     return sandbox.reason === undefined
       ? `${nodes} · ${app.messages.sandboxStatus[sandbox.status]}`
-      : app.messages.told(sandbox.reason)
+      : app.messages.render(sandbox.reasonText ?? sandbox.reason)
   })
 
   async function select() {

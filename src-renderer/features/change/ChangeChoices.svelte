@@ -24,7 +24,7 @@
   const holders = $derived(preview === undefined ? [] : changeMap(topology, preview).holders)
 
   function problemOf(field: RefusedField): string | undefined {
-    return refusal?.about === field ? i18n.messages.told(refusal.message) : undefined
+    return refusal?.about === field ? i18n.messages.render(refusal.message) : undefined
   }
 
   function choose(wanted: WantedChange) {

@@ -1,6 +1,8 @@
 <script lang="ts">
+  import type { MessageCode } from '../../../src-main/contract/messages.ts'
   import type { Topology } from '../../../src-main/contract/model.ts'
   import type { ChangePreview } from '../../../src-main/contract/trib.ts'
+  import { english, hasCode } from '../../../src-main/shared/message.ts'
   import Icon from '../../ui/Icon.svelte'
   import { effectsOf, type WantedChange } from './change-effects.ts'
   import { changeMap, moveRows } from './change-map.ts'
@@ -22,17 +24,18 @@
   const effects = $derived(effectsOf(wanted, preview))
   /** Pairs that move in the same way for the same reason are told once. */
   const ways = $derived(
-    [...Map.groupBy(preview.ways, ({ way, command, why }) => `${way} ${command} ${why}`).values()].map((same) => ({
-      ...same[0]!,
-      slotCount: same.reduce((sum, { slotCount }) => sum + slotCount, 0),
-    })),
+    [...Map.groupBy(preview.ways, ({ way, command, why }) => `${way} ${command} ${english(why)}`).values()].map(
+      (same) => ({
+        ...same[0]!,
+        slotCount: same.reduce((sum, { slotCount }) => sum + slotCount, 0),
+      }),
+    ),
   )
   const WAYS_SHOWN = 4
   const mapped = $derived(preview.moves.reduce((sum, { ranges }) => sum + countSlots(ranges), 0))
+  const BIG_KEY: MessageCode = 'move.bigKey'
   // Big keys have their own place, with their figures.
-  const warnings = $derived(
-    preview.warnings.filter((warning) => !/^Key ".*takes \d+ MB: moving it will stop/s.test(warning)),
-  )
+  const warnings = $derived(preview.warnings.filter((warning) => !hasCode(warning, { code: BIG_KEY })))
 </script>
 
 {#if preview.moves.length > 0}
@@ -60,7 +63,7 @@
       {#each preview.bigKeys as { key, slot, node, sizeBytes, stopMs }, index (index)}<li>
           {text.bigKey(key, slot, node, sizeBytes, stopMs)}
         </li>{/each}
-      {#each warnings as warning, index (index)}<li>{i18n.messages.told(warning)}</li>{/each}
+      {#each warnings as warning, index (index)}<li>{i18n.messages.render(warning)}</li>{/each}
     </ul>
   </section>
 {/if}
@@ -69,7 +72,7 @@
     <h3>{text.repairs}</h3>
     <ul>
       {#each preview.repairs.slice(0, STEPS_SHOWN) as { why, risk }, index (index)}<li>
-          {i18n.messages.told(why)} <span class="soft">{text.risk}{i18n.messages.told(risk)}</span>
+          {i18n.messages.render(why)} <span class="soft">{text.risk}{i18n.messages.render(risk)}</span>
         </li>{/each}
     </ul>
   </section>
@@ -91,7 +94,7 @@
           {way === 'atomic' ? text.whole(slotCount, command) : text.byKeys(slotCount)}{#if why !== ''}<span
               class="soft"
             >
-              {i18n.messages.app.colon}{i18n.messages.told(why)}
+              {i18n.messages.app.colon}{i18n.messages.render(why)}
             </span>{/if}
         </li>
       {/each}
@@ -103,7 +106,7 @@
     <summary>{text.steps(preview.steps.length)}</summary>
     <ol data-testid="change-steps">
       {#each preview.steps.slice(0, STEPS_SHOWN) as step, index (index)}<li>
-          {i18n.messages.told(step.words)}{#if step.commands}<code class="soft">{step.commands}</code>{/if}
+          {i18n.messages.render(step.words)}{#if step.commands}<code class="soft">{step.commands}</code>{/if}
         </li>{/each}
     </ol>
     {#if preview.steps.length > STEPS_SHOWN}<p class="soft">

@@ -75,7 +75,7 @@
       steps: text.steps,
       command: text.command,
       log: text.log,
-      told: i18n.messages.told,
+      render: i18n.messages.render,
     }
     saveTextFile(
       `${entry.id}.md`,
@@ -107,11 +107,11 @@
       <Icon name="copy" size={14} />{text.save}
     </button>
   </header>
-  {#if entry.message}<p class="message">{i18n.messages.told(entry.message)}</p>{/if}
+  {#if entry.message}<p class="message">{i18n.messages.render(entry.message)}</p>{/if}
   {#if entry.verified}<VerifiedKeys verified={entry.verified} />{/if}
   {#if entry.steps.length > 0}
     <ol>
-      {#each entry.steps as step, index (index)}<li>{i18n.messages.told(step)}</li>{/each}
+      {#each entry.steps as step, index (index)}<li>{i18n.messages.render(step)}</li>{/each}
     </ol>
     {#if entry.stepCount > entry.steps.length}<p>
         {i18n.messages.changes.strip.others(entry.stepCount - entry.steps.length)}

@@ -39,7 +39,7 @@
 <Dialog title={text.finishTitle[action]} lead={connection.name} testId="finish-dialog" {onclose}>
   <form onsubmit={submit}>
     <ol>
-      {#each steps.slice(0, STEPS_SHOWN) as step, index (index)}<li>{i18n.messages.told(step)}</li>{/each}
+      {#each steps.slice(0, STEPS_SHOWN) as step, index (index)}<li>{i18n.messages.render(step)}</li>{/each}
     </ol>
     {#if steps.length > STEPS_SHOWN}<p>{text.others(steps.length - STEPS_SHOWN)}</p>{/if}
     {#if operation.kind === 'import' && action !== 'giveUp'}

@@ -64,7 +64,7 @@
   {/each}
   {#if change.lanes.length > LANES_SHOWN}<span class="soft">+{change.lanes.length - LANES_SHOWN}</span>{/if}
   {#if change.request !== undefined}<span class="request" role="status" data-testid="change-request">
-      <Icon name="alert" size={14} />{app.messages.told(change.request)}
+      <Icon name="alert" size={14} />{app.messages.render(change.request)}
     </span>{/if}
   <JobProgress label={title} share={percent / 100} grows />
   <span class="figures" data-testid="change-figures">

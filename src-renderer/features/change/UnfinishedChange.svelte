@@ -19,12 +19,11 @@
   const changes = getChanges()
   const layout = getLayout()
   const text = $derived(i18n.messages.changes.strip)
-  /** Stopped because somebody wanted it. */
-  const isPaused = $derived(operation.failure?.startsWith('Stopped ') === true)
+  const failure = $derived(i18n.messages.render(operation.failure ?? ''))
   const status = $derived.by(() => {
     if (operation.isUnderWay) return text.elsewhere
     if (operation.isRollingBack) return text.halfBack
-    return isPaused ? text.paused : text.interrupted
+    return operation.isStopped ? text.paused : text.interrupted
   })
   const startedAt = $derived(formatClock(Date.parse(operation.startedAt)).slice(0, 5))
 
@@ -41,9 +40,7 @@
     {status} · {startedAt} · {text.steps(operation.stepsDone, operation.stepCount)}
     {#if others > 0}{text.others(others)}{/if}
   </span>
-  <span class="reason truncate" title={operation.failure}>
-    {operation.failure === undefined || isPaused ? '' : i18n.messages.told(operation.failure)}
-  </span>
+  <span class="reason truncate" title={failure}>{operation.isStopped ? '' : failure}</span>
   {#if mayChange && !operation.isUnderWay}
     {#if !operation.isRollingBack}<button
         type="button"

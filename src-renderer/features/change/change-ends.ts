@@ -28,13 +28,13 @@ export function tellEnded(change: ChangeInfo, { connections, messages, notices }
   const isGood = change.status === 'done'
   const words = text.ended[endOf(change)](title)
   const result =
-    change.result !== undefined && TELL_RESULT.includes(change.operationKind) ? [messages.told(change.result)] : []
+    change.result !== undefined && TELL_RESULT.includes(change.operationKind) ? [messages.render(change.result)] : []
   const { verified } = change
   const checked =
     verified === undefined ? [] : [text.verified.inShort(verified.isComplete, verified.keysBefore, verified.keysAfter)]
   const detail = isGood
     ? [name, formatDuration(tookMs), ...result, ...checked].join(' · ')
-    : messages.told(change.message ?? '')
+    : messages.render(change.message ?? '')
   // The strip shows what can be gone on with.
   if (isGood) notices.tell(words, detail, verified?.isComplete === false ? 'warn' : 'ok')
   else if (!change.isUnfinished) notices.fail({ code: 'REFUSED', message: change.message ?? '' })

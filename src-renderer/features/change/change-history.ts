@@ -6,6 +6,7 @@ import type {
   EndedOperation,
   UnfinishedOperation,
 } from '../../../src-main/contract/trib.ts'
+import type { Message } from '../../../src-main/shared/message.ts'
 import { isUnderWay } from './change-progress.ts'
 
 export type HistoryState = 'running' | 'elsewhere' | 'unfinished' | 'done' | 'rolled-back' | 'given-up' | 'failed'
@@ -22,14 +23,14 @@ export interface HistoryEntry {
   readonly endedAtMs: number | undefined
   readonly stepCount: number
   /** The first of them, in English. */
-  readonly steps: readonly string[]
+  readonly steps: readonly Message[]
   readonly command: string | undefined
   readonly startedBy?: string | undefined
   /** It is done, and can still be taken back. */
   readonly isReversible?: boolean | undefined
   readonly verified?: Verified | undefined
   /** Why it stopped; in English. */
-  readonly message: string | undefined
+  readonly message: Message | undefined
   readonly isRollingBack: boolean
 }
 

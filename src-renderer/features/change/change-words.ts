@@ -2,7 +2,6 @@ import type { NodeName, SentinelNote, TopologyChange } from '../../../src-main/c
 import type { SlotRange } from '../../../src-main/shared/slots.ts'
 import { formatSlotRanges } from '../../ui/slot-ranges.ts'
 import type { Messages } from '../../i18n/en.ts'
-import { troubleText } from '../topology/trouble-words.ts'
 
 const RANGES_SHOWN = 4
 
@@ -33,7 +32,7 @@ export function changeText(change: TopologyChange, messages: Messages): string {
     case 'sentinel':
       return messages.sentinelEvents.told(change.sentinel, eventText(change, messages))
     case 'health':
-      return words.health(nameText(change.node), topology.health[change.after], troubleText(change, messages))
+      return words.health(nameText(change.node), topology.health[change.after], messages.render(change.reason ?? ''))
     case 'epoch':
       return words.epoch(nameText(change.node), change.before, change.after)
     case 'address':

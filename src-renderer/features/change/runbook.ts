@@ -1,3 +1,4 @@
+import type { Message } from '../../../src-main/shared/message.ts'
 import type { HistoryEntry } from './change-history.ts'
 
 /** Texts of the page, in the user's language. */
@@ -7,7 +8,7 @@ export interface RunbookWords {
   readonly steps: string
   readonly command: string
   readonly log: string
-  readonly told: (text: string) => string
+  readonly render: (message: Message) => string
 }
 
 /** A change as a Markdown document: what was done, how to do the same, and every command that changed something. */
@@ -24,7 +25,7 @@ export function runbook(
       ? []
       : [
           `## ${plain(words.steps)}`,
-          steps.map((step, index) => `${index + 1}. ${plain(words.told(step))}`).join('\n'),
+          steps.map((step, index) => `${index + 1}. ${plain(words.render(step))}`).join('\n'),
         ]),
     ...(command === undefined ? [] : [`## ${plain(words.command)}`, fenced('sh', [command])]),
     ...(log.length === 0 ? [] : [`## ${plain(words.log)}`, fenced('text', log)]),

@@ -102,7 +102,7 @@
                 {displayAddress(proposal.actual)}
               </span>{/if}
           </span>
-          {#if proposal.detail}<small>{i18n.messages.told(proposal.detail)}</small>{/if}
+          {#if proposal.detail}<small>{i18n.messages.render(proposal.detail)}</small>{/if}
         </li>
       {/each}
     </ul>

@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { ConnectionReport, NodeReport } from '../../../src-main/contract/model.ts'
   import HealthMark from '../../ui/HealthMark.svelte'
-  import { troubleText } from '../topology/trouble-words.ts'
   import { healthLook } from '../topology/node-health.ts'
   import { formatDuration } from '../../../src-main/shared/format.ts'
   import { displayAddress } from '../../../src-main/shared/address.ts'
@@ -24,7 +23,7 @@
 
   function told(node: NodeReport): string {
     if (isForeign(node)) return text.notAsked
-    return `${i18n.messages.topology.health[node.health]}${node.reason === undefined ? '' : `${i18n.messages.app.colon}${troubleText(node, i18n.messages)}`}`
+    return `${i18n.messages.topology.health[node.health]}${node.reason === undefined ? '' : `${i18n.messages.app.colon}${i18n.messages.render(node.reason ?? '')}`}`
   }
 
   function bringIntoSight(section: HTMLElement) {
@@ -55,7 +54,7 @@
         <span class="why">
           {seed.failure === undefined
             ? text.answers(formatDuration(Math.round(seed.durationMs)))
-            : i18n.messages.told(seed.failure.message)}
+            : i18n.messages.render(seed.failure.message)}
         </span>
       </li>
     {/each}

@@ -2,6 +2,7 @@ import type { SavedConnection } from '../../../src-main/contract/connections.ts'
 import type { Result } from '../../../src-main/contract/errors.ts'
 import type { ConnectionInfo, ConnectionReport, NatProposal } from '../../../src-main/contract/model.ts'
 import { displayAddress } from '../../../src-main/shared/address.ts'
+import { fingerprintIn } from '../../../src-main/shared/fingerprint.ts'
 import type { Bridge } from '../../bridge.ts'
 import type { ConnectStart } from '../../app/layout.svelte.ts'
 import {
@@ -25,8 +26,7 @@ export class ConnectForm {
   proposals = $state.raw<readonly NatProposal[] | undefined>(undefined)
   /** The SSH server's key waiting to be accepted. */
   readonly offeredKey = $derived(
-    this.report?.hostKey ??
-      (this.failure?.code === 'HOST_KEY' ? /SHA256:[A-Za-z0-9+/]{43}/.exec(this.failure.message)?.[0] : undefined),
+    this.report?.hostKey ?? (this.failure?.code === 'HOST_KEY' ? fingerprintIn(this.failure.message) : undefined),
   )
   /** Nodes that answer, though not where the cluster says they are. */
   readonly found = $derived(this.proposals?.filter(({ verdict }) => verdict === 'found') ?? [])

@@ -42,7 +42,7 @@
   </div>
 </header>
 {#if run.status === 'failed'}<FindingCard tone="bad" code="run-failed">
-    <strong>{app.messages.told(run.reason ?? '')}</strong>
+    <strong>{app.messages.render(run.reason ?? '')}</strong>
   </FindingCard>{/if}
 
 <style>

@@ -8,6 +8,7 @@ import type {
   RunEngine,
   RunSettings,
 } from '../../../src-main/contract/model.ts'
+import type { Message } from '../../../src-main/shared/message.ts'
 import type { Bridge } from '../../bridge.ts'
 import { dueAction, isGoing, isOfKind, portsOf, type RunKind, type RunOf, type StepAction, withRun } from './runs.ts'
 import type { Notices } from '../../ui/notices-state.svelte.ts'
@@ -18,7 +19,7 @@ export type DrillPage = (typeof DRILL_PAGES)[number]
 
 interface Failure {
   readonly code: ErrorCode
-  readonly message: string
+  readonly message: Message
 }
 
 /** The drills that there are, what the next run is to be, and the runs so far. */

@@ -67,7 +67,7 @@
   </div>
   {#if plan.about !== ''}<p class="about">{plan.about}</p>{/if}
   {#if playback?.problem !== undefined}<p class="problem" role="alert">
-      {text.ended(i18n.messages.told(playback.problem))}
+      {text.ended(i18n.messages.render(playback.problem))}
     </p>{/if}
   <ol>
     {#each plan.faults.slice(0, MAX_FAULTS) as fault, index (index)}

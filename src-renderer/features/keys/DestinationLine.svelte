@@ -22,7 +22,7 @@
 
 <div class="destination" data-testid="destination-{verb}">
   {#if failure !== undefined}
-    <p class="warn">{i18n.messages.told(failure.message)}</p>
+    <p class="warn">{i18n.messages.render(failure.message)}</p>
   {:else if value !== undefined}
     <p>
       {text[verb]}

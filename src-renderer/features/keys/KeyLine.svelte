@@ -32,7 +32,7 @@
   {#if timeLeft !== undefined}<span class="fact expires" title={text.expiresIn(timeLeft)}>
       <Icon name="hourglass" size={11} />{timeLeft}
     </span>{/if}
-  <span class="fact type truncate" data-testid="key-type" title={facts?.failure && i18n.messages.told(facts.failure)}>
+  <span class="fact type truncate" data-testid="key-type" title={facts?.failure && i18n.messages.render(facts.failure)}>
     {isGone ? text.gone : (facts?.type ?? (facts === undefined ? '' : '?'))}
   </span>
   <span class="fact size">{facts?.sizeBytes === undefined ? '' : formatBytes(facts.sizeBytes)}</span>

@@ -52,7 +52,8 @@
     {#each troubled.slice(0, MAX_SHARDS) as { node, state, failure }, at (at)}
       <p class={state}>
         <NodeTag {node} />
-        {state === 'waiting' ? text.waiting : text.failed} <span class="why">{i18n.messages.told(failure ?? '')}</span>
+        {state === 'waiting' ? text.waiting : text.failed}
+        <span class="why">{i18n.messages.render(failure ?? '')}</span>
       </p>
     {/each}
     {#if troubled.length > MAX_SHARDS}<p>{text.more(troubled.length - MAX_SHARDS)}</p>{/if}

@@ -77,7 +77,7 @@
       />
       {#if nameInvalid}<span class="problem">{text.nameInvalid}</span>{/if}
       {#if failure?.about === 'name'}<span class="problem" role="alert" data-testid="name-problem">
-          {app.messages.told(failure.message)}
+          {app.messages.render(failure.message)}
         </span>{/if}
     </label>
     <fieldset class="modes">
@@ -130,7 +130,7 @@
       <label class="check"><input type="checkbox" name="chain" bind:checked={chain} /><span>{text.chain}</span></label>
     {/if}
     {#if failure?.about === 'port'}<span class="problem" role="alert" data-testid="port-problem">
-        {app.messages.told(failure.message)}
+        {app.messages.render(failure.message)}
       </span>{/if}
     <fieldset>
       <legend class="field-label">{text.engine}</legend>

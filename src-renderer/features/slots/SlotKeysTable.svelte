@@ -35,7 +35,7 @@
         : text.importingAt(text.keyCount(formatCount(place.count)), displayAddress(place.node))}
     </h3>
     {#if place.failure !== undefined}
-      <p class="problem">{i18n.messages.told(place.failure)}</p>
+      <p class="problem">{i18n.messages.render(place.failure)}</p>
     {:else if place.keys.length === 0}
       <p>{text.noKeys}</p>
     {:else}

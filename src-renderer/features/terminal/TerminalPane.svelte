@@ -62,7 +62,7 @@
   <div class="screen" {@attach attachScreen}></div>
   {#if tab.closedReason !== undefined}
     <div class="ended" role="status">
-      <span>{text.closed(app.messages.told(tab.closedReason))}</span>
+      <span>{text.closed(app.messages.render(tab.closedReason))}</span>
       <button type="button" class="button" onclick={reopen}>{text.reopen}</button>
     </div>
   {/if}

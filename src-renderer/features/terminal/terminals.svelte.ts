@@ -3,6 +3,7 @@ import type { Bridge } from '../../bridge.ts'
 import type { Result } from '../../../src-main/contract/errors.ts'
 import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
 import { displayAddress } from '../../../src-main/shared/address.ts'
+import type { Message } from '../../../src-main/shared/message.ts'
 import type { LanguageTag } from '../../i18n/language.svelte.ts'
 import { Typists } from '../../ui/typing.ts'
 import { SessionWires, type TerminalScreen } from '../../app/session-wires.ts'
@@ -26,7 +27,7 @@ export interface TerminalTab {
   /** The session's id while it is running. */
   readonly terminalId: string | undefined
   /** Why the session has ended. */
-  readonly closedReason: string | undefined
+  readonly closedReason: Message | undefined
   /** For a tab restored after a reload: the text of its old screen, and the node that its prompt showed. */
   readonly before?: { readonly lines: readonly string[]; readonly at: NodeTarget | undefined } | undefined
 }
@@ -178,13 +179,13 @@ export class Terminals {
     if (this.activeId === tabId) this.activeId = (this.tabs[index] ?? this.tabs.at(-1))?.tabId
   }
 
-  #ended(terminalId: string, reason: string): void {
+  #ended(terminalId: string, reason: Message): void {
     const tabId = this.#wires.part(terminalId)
     this.#typists.forget(terminalId)
     if (tabId !== undefined) this.#markEnded(tabId, reason)
   }
 
-  #markEnded(tabId: number, reason: string): void {
+  #markEnded(tabId: number, reason: Message): void {
     this.#change(tabId, { terminalId: undefined, closedReason: reason })
   }
 

@@ -5,7 +5,6 @@
   import { opensMenu } from '../../ui/opens-menu.ts'
   import PaintedMap from '../../ui/PaintedMap.svelte'
   import { pointOf } from '../../ui/pointer.ts'
-  import { troubleText } from './trouble-words.ts'
   import {
     denseLayout,
     type DenseView,
@@ -151,7 +150,7 @@
     const words = app.messages.topology
     const letter = shards.get(nodeId)?.letter ?? ''
     const label = words.nodeLabel(displayAddress(node), words.role[node.role], letter, words.health[node.health])
-    return node.reason === undefined ? label : `${label} · ${troubleText(node, app.messages)}`
+    return node.reason === undefined ? label : `${label} · ${app.messages.render(node.reason ?? '')}`
   }
 
   /** Once the picture is zoomed, dragging moves it, and the lasso needs Shift. */

@@ -2,7 +2,6 @@
   import type { Shard, TopologyNode } from '../../../src-main/contract/model.ts'
   import HealthMark from '../../ui/HealthMark.svelte'
   import { opensMenu } from '../../ui/opens-menu.ts'
-  import { troubleText } from './trouble-words.ts'
   import { healthLook } from './node-health.ts'
   import { formatBytes, formatCount } from '../../../src-main/shared/format.ts'
   import { shardColor } from '../../ui/shard-colors.ts'
@@ -125,7 +124,7 @@
   ondblclick={openTerminal}
   onkeydown={pressed}
 >
-  <title>{label}{node.reason === undefined ? '' : ` · ${troubleText(node, app.messages)}`}</title>
+  <title>{label}{node.reason === undefined ? '' : ` · ${app.messages.render(node.reason ?? '')}`}</title>
   <rect class="body" width={box.width} height={box.height} rx="8" />
   {#if box.form === 'card'}
     <rect class="badge" x="10" y="9" width="24" height="24" rx="6" />

@@ -5,7 +5,6 @@
   import ShardBadge from '../../ui/ShardBadge.svelte'
   import Term from '../../ui/Term.svelte'
   import { linkText } from '../../ui/link-words.ts'
-  import { troubleText } from './trouble-words.ts'
   import { nodeFits } from './node-filter.ts'
   import { serverLook } from './node-health.ts'
   import { formatBytes, formatCount } from '../../../src-main/shared/format.ts'
@@ -119,7 +118,7 @@
               class="health"
               data-testid="node-health-{node.port}"
               data-health={node.health}
-              title={troubleText(node, app.messages)}
+              title={app.messages.render(node.reason ?? '')}
             >
               <HealthMark
                 {...serverLook(node)}

@@ -126,11 +126,11 @@
       <p class="broken" role="alert" data-testid="broken">
         {inSequence(
           app.messages.advice.silentSince(formatClock(connection.statusSinceMs).slice(0, 8)),
-          ...(connection.reason === undefined ? [] : [app.messages.told(connection.reason)]),
+          ...(connection.reason === undefined ? [] : [app.messages.render(connection.reason)]),
         )}
       </p>
     {:else if connection.reason !== undefined}
-      <p class="broken" role="alert" data-testid="connection-notice">{app.messages.told(connection.reason)}</p>
+      <p class="broken" role="alert" data-testid="connection-notice">{app.messages.render(connection.reason)}</p>
     {:else if topology.barred !== undefined}
       <BarredNote commands={topology.barred} username={connection.username ?? 'default'} />
     {/if}
@@ -167,7 +167,7 @@
           connectionId={connection.connectionId}
         />{/key}{/if}
   {:else if broken && connection !== undefined}
-    <EmptyState icon="alert" title={text.brokenConnection} hint={app.messages.told(connection.reason ?? '')} />
+    <EmptyState icon="alert" title={text.brokenConnection} hint={app.messages.render(connection.reason ?? '')} />
   {:else if app.link === 'refused'}
     <EmptyState icon="alert" title={app.messages.app.refused} hint={app.messages.app.refusedHint} />
   {:else if connection !== undefined || !app.loaded}

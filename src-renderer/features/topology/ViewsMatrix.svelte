@@ -101,7 +101,7 @@
               {/each}
               {#each silentColumns as { nodeId, reason } (nodeId)}
                 {@const shard = shards.get(nodeId)}
-                <th scope="col" title={i18n.messages.told(reason ?? '')}>
+                <th scope="col" title={i18n.messages.render(reason ?? '')}>
                   <span class="who">
                     <ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} hollow={isHollow(nodeId)} /><code>
                       {nameOf(nodeId)}
@@ -136,7 +136,7 @@
                 {/each}
                 {#each silentColumns as { nodeId, reason } (nodeId)}<td
                     class="silent"
-                    title={i18n.messages.told(reason ?? '')}
+                    title={i18n.messages.render(reason ?? '')}
                   >
                     {text.noAnswer}
                   </td>{/each}

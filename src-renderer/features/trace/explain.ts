@@ -40,7 +40,7 @@ export function explain(explanation: Explanation, messages: Messages): string {
         asSentence(explanation.message),
       )
     case 'unreachable':
-      return why.unreachable(placeName(explanation.at), asSentence(messages.told(explanation.message)))
+      return why.unreachable(placeName(explanation.at), asSentence(messages.render(explanation.message)))
     case 'loop':
       return why.loop(explanation.hopCount)
     case 'error':

@@ -1,4 +1,5 @@
 import type { CommandTrace, Hop, HopReply, NodeAddress, Topology } from '../../../src-main/contract/model.ts'
+import { type Message, english } from '../../../src-main/shared/message.ts'
 import { nodeAt, shardOf } from '../topology/shard-groups.ts'
 
 /** A node that was asked, with its place in the topology. */
@@ -32,7 +33,7 @@ export type Explanation =
   | { readonly kind: 'tryagain'; readonly slot: number | undefined; readonly at: Place; readonly succeeded: boolean }
   | { readonly kind: 'crossslot'; readonly keys: readonly string[] }
   | { readonly kind: 'clusterdown'; readonly message: string; readonly slot: number | undefined }
-  | { readonly kind: 'unreachable'; readonly at: Place; readonly message: string }
+  | { readonly kind: 'unreachable'; readonly at: Place; readonly message: Message }
   | { readonly kind: 'ended'; readonly at: Place }
   | { readonly kind: 'loop'; readonly hopCount: number }
   | { readonly kind: 'error'; readonly code: string; readonly message: string; readonly at: Place }
@@ -87,7 +88,7 @@ function explainFailure(trace: CommandTrace, last: Hop, topology: Topology | und
     case 'crossslot':
       return { kind: 'crossslot', keys: trace.keys }
     case 'clusterdown':
-      return { kind: 'clusterdown', message: last.reply.message, slot: trace.slot }
+      return { kind: 'clusterdown', message: english(last.reply.message), slot: trace.slot }
     case 'unreachable':
       return endsServer(trace) ? { kind: 'ended', at } : { kind: 'unreachable', at, message: last.reply.message }
     case 'tryagain':
@@ -174,7 +175,7 @@ export function replyLabel(reply: HopReply): string {
     case 'error':
       return reply.message.startsWith(reply.code) ? reply.message : `${reply.code} ${reply.message}`
     case 'unreachable':
-      return reply.message
+      return english(reply.message)
     case 'tryagain':
     case 'clusterdown':
     case 'crossslot':

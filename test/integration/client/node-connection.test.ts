@@ -223,6 +223,7 @@ describe('a read-only connection', () => {
     const refused = {
       type: 'error',
       message: 'SET was not sent: this connection is read-only, and it writes (COMMAND says: write).',
+      text: 'SET was not sent: this connection is read-only, and it writes (COMMAND says: write).',
     }
     expect(await connection.send(['SET', 'k', 'v'])).toEqual(refused)
     await expect(connection.exchange(requestBytes(['SET', 'k', 'v']), 1)).rejects.toMatchObject({

@@ -10,6 +10,7 @@ import { builtSlotscope } from '../../tools/support/program.ts'
 import type { Answer } from './electron-stand-in/answer-tests.ts'
 import type * as Electron from './electron-stand-in/electron.ts'
 import { until } from '../../e2e/waiting.ts'
+import { inEnglish } from '../../tools/support/in-english.ts'
 
 const ROOT = join(import.meta.dirname, '../../..')
 const START = join(import.meta.dirname, 'electron-stand-in/start.ts')
@@ -148,7 +149,7 @@ export async function call<N extends CallName>(page: Page, name: N, arg: CallArg
     [name, arg] as const,
   )
   const answer = result as Result<CallAnswers[N]>
-  if (!answer.ok) throw new Error(`${name}: ${answer.code} ${answer.message}`)
+  if (!answer.ok) throw new Error(`${name}: ${answer.code} ${inEnglish(answer.message)}`)
   return answer.value
 }
 

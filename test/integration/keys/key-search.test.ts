@@ -11,6 +11,7 @@ import { factsOfKeys } from '../../../src-main/keys/browse/key-facts.ts'
 import { KeySearch, type SearchLimits } from '../../../src-main/keys/browse/key-search.ts'
 import type { KeyFilter } from '../../../src-main/keys/walk/walk-data.ts'
 import { HOSTILE_CORPUS } from '../../tools/support/hostile-corpus.ts'
+import { inEnglish } from '../../tools/support/in-english.ts'
 import { slotscope } from '../../tools/support/program.ts'
 import { startNodes, stopNodes, type TestNode, untilClusterOk } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../tools/support/server-kinds.ts'
@@ -194,7 +195,7 @@ for (const kind of KINDS)
         await node.call('acl', 'setuser', 'reader', 'on', '>secret', '~*', '+@all', '-scan', '-memory')
       const reach = await reachAt(nodes[0]!, { username: 'reader', password: 'secret' })
       const { progress } = (await searched(reach, {})).view(0, 0)
-      expect(progress!.shards.map(({ state, failure }) => `${state} ${failure?.slice(0, 6)}`)).toEqual(
+      expect(progress!.shards.map(({ state, failure }) => `${state} ${inEnglish(failure)?.slice(0, 6)}`)).toEqual(
         Array(3).fill('failed NOPERM'),
       )
       expect(await factsOfKeys(reach, ['cart:1', 'nothing'])).toMatchObject([

@@ -3,7 +3,8 @@ import Papa from 'papaparse'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { ChannelKind } from '../../../src-main/contract/listening.ts'
 import { bytesFromExact, exactText } from '../../../src-main/shared/quoting/exact-text.ts'
-import { toldZh } from '../../../src-renderer/i18n/told-zh.ts'
+import { renderZh } from '../../../src-renderer/i18n/messages/zh.ts'
+import { inEnglish } from '../../tools/support/in-english.ts'
 import { BridgePage } from '../services/bridge-page.ts'
 import { WorkbenchLab } from '../services/workbench-lab.ts'
 import { until } from '../../tools/support/until.ts'
@@ -103,7 +104,7 @@ it('refusals are shown, and the rest goes on', async () => {
     ],
     connectionId,
   )
-  expect(subscriptions).toMatchObject([
+  expect(inEnglish(subscriptions)).toMatchObject([
     { state: 'refused', reason: expect.stringContaining('NOPERM') },
     { state: 'listening' },
   ])
@@ -112,15 +113,15 @@ it('refusals are shown, and the rest goes on', async () => {
   expect(await page.call('pubsub.publish', { connectionId, kind: 'channel', name: 'open', message: '' })).toMatchObject(
     { code: 'READ_ONLY' },
   )
-  expect((await monitoring(page, { connectionId })).nodes).toMatchObject(
+  expect(inEnglish((await monitoring(page, { connectionId })).nodes)).toMatchObject(
     nodes.map(() => ({ state: 'refused', reason: expect.stringContaining('NOPERM') })),
   )
   const results = await Promise.all(
     Array.from({ length: 31 }, (_, at) =>
-      page.call('pubsub.subscribe', { connectionId, kind: 'channel', name: `c${at}` }),
+      page.callWithCodes('pubsub.subscribe', { connectionId, kind: 'channel', name: `c${at}` }),
     ),
   )
-  expect(results.flatMap((result) => (result.ok ? [] : [toldZh(result.message)]))).toEqual([
+  expect(results.flatMap((result) => (result.ok ? [] : [renderZh(result.message)]))).toEqual([
     expect.stringContaining('最多同时有 32 个'),
   ])
   await page.value('connection.close', { connectionId })

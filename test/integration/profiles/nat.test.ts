@@ -6,6 +6,7 @@ import { proposeNatMap } from '../../../src-main/profiles/nat-probe.ts'
 import { NetworkPath } from '../../../src-main/client/transport/network-path.ts'
 import { TopologyWatch } from '../../../src-main/topology/topology-watch.ts'
 import { freePortRow, freePorts } from '../../tools/support/free-ports.ts'
+import { inEnglish } from '../../tools/support/in-english.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { startNodes, stopNodes, type ServerKind, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { until } from '../../tools/support/until.ts'
@@ -76,7 +77,9 @@ for (const kind of ['slotscope', 'redis-server'] as ServerKind[]) {
           path: new NetworkPath({ seeds: [seed()] }),
         })
         expect(report).toMatchObject({ kind: 'cluster', state: 'ok', strangers: [] })
-        expect(report.nodes.map(({ health, reason }) => [health, reason?.includes('Connection refused')])).toEqual([
+        expect(
+          report.nodes.map(({ health, reason }) => [health, inEnglish(reason)?.includes('Connection refused')]),
+        ).toEqual([
           ['unreachable', true],
           ['unreachable', true],
           ['unreachable', true],

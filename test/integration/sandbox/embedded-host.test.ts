@@ -12,6 +12,7 @@ import { defaultThreadCount } from '../../../src-main/sandbox/options.ts'
  */
 const WORKER = `
 import { parentPort } from 'node:worker_threads'
+import { inEnglish } from '../../tools/support/in-english.ts'
 const report = (message) => parentPort.postMessage(message)
 let isFragile = false
 parentPort.on('message', ({ kind, key, argv }) => {
@@ -85,7 +86,9 @@ describe('embedded nodes in threads', () => {
     await host.start(spec(7001, 'throw-when-observed'))
     host.observe(() => {})
     await expect.poll(() => ends.length).toBeGreaterThan(0)
-    expect(ends.every(([, end]) => end.status === 'crashed' && end.reason.includes('thread broken'))).toBe(true)
+    expect(ends.every(([, end]) => end.status === 'crashed' && inEnglish(end.reason).includes('thread broken'))).toBe(
+      true,
+    )
     expect(ends.map(([port]) => port)).toContain(7001)
     expect(ends.map(([port]) => port)).not.toContain(7000)
     await host.start(spec(7001))

@@ -1,6 +1,7 @@
 import { WebSocket } from 'ws'
 import type { CallAnswers, CallArgument, CallName, EventName, Events } from '../../../src-main/contract/contract.ts'
 import type { Result } from '../../../src-main/contract/errors.ts'
+import { type InEnglish, inEnglish } from '../../tools/support/in-english.ts'
 
 /** A page's end of the bridge, as the renderer has it: calls by id, events by name. */
 export class BridgePage {
@@ -18,7 +19,7 @@ export class BridgePage {
         event: string
         payload: unknown
       }
-      if (message.id === undefined) this.#events.push(message)
+      if (message.id === undefined) this.#events.push(inEnglish(message))
       else this.#waiting.get(message.id)?.(message.result)
     })
   }
@@ -31,7 +32,12 @@ export class BridgePage {
     return new BridgePage(socket)
   }
 
-  call<N extends CallName>(call: N, arg: CallArgument<N>): Promise<Result<CallAnswers[N]>> {
+  /** With messages in English. */
+  async call<N extends CallName>(call: N, arg: CallArgument<N>): Promise<InEnglish<Result<CallAnswers[N]>>> {
+    return inEnglish(await this.callWithCodes(call, arg))
+  }
+
+  callWithCodes<N extends CallName>(call: N, arg: CallArgument<N>): Promise<Result<CallAnswers[N]>> {
     const id = ++this.#lastId
     return new Promise((resolve) => {
       this.#waiting.set(id, (result) => resolve(result as Result<CallAnswers[N]>))
@@ -40,14 +46,14 @@ export class BridgePage {
   }
 
   /** The value of a call that is expected to succeed. */
-  async value<N extends CallName>(call: N, arg: CallArgument<N>): Promise<CallAnswers[N]> {
+  async value<N extends CallName>(call: N, arg: CallArgument<N>): Promise<InEnglish<CallAnswers[N]>> {
     const result = await this.call(call, arg)
     if (!result.ok) throw new Error(`${call}: ${result.code} ${result.message}`)
     return result.value
   }
 
   /** Payloads of one event so far. */
-  events<N extends EventName>(event: N): Events[N][] {
+  events<N extends EventName>(event: N): InEnglish<Events[N]>[] {
     return this.#events.filter((entry) => entry.event === event).map((entry) => entry.payload as Events[N])
   }
 

@@ -10,6 +10,7 @@ import { createServices, type Services } from '../../../src-main/services/index.
 import { safePayload } from '../../../src-main/services/safe-payload.ts'
 import { HOSTILE_CORPUS } from '../../tools/support/hostile-corpus.ts'
 import { HostileServer } from '../../tools/support/hostile-server.ts'
+import { inEnglish } from '../../tools/support/in-english.ts'
 import { until } from '../../tools/support/until.ts'
 import { UNDIALLED_HOST } from '../../tools/support/undialled-address.ts'
 
@@ -87,7 +88,7 @@ describe('a hostile server that passes for a cluster node', () => {
 
   async function value<T>(call: string, arg: unknown): Promise<T> {
     const result = (await session.handle(call, arg)) as Result<T>
-    if (!result.ok) throw new Error(`${call}: ${result.code} ${result.message}`)
+    if (!result.ok) throw new Error(`${call}: ${result.code} ${inEnglish(result.message)}`)
     return result.value
   }
   const printed = (): string =>
@@ -162,7 +163,7 @@ describe('a hostile server that passes for a cluster node', () => {
     expect(
       topology.nodes
         .filter(({ port }) => port !== server.port)
-        .map(({ health, reason }) => [health, reason?.includes('was not asked')]),
+        .map(({ health, reason }) => [health, inEnglish(reason)?.includes('was not asked')]),
     ).toEqual([
       ['unknown', true],
       ['unknown', true],

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished }
 import type { CallArgument } from '../../../src-main/contract/contract.ts'
 import type { ChangeInfo } from '../../../src-main/contract/trib.ts'
 import { Seeded } from '../../tools/fuzz/seeded.ts'
+import { inEnglish } from '../../tools/support/in-english.ts'
 import { asExpected, compareKeys, readServers } from '../../tools/support/people-data/compare-keys.ts'
 import { drawPeopleKeys, type PeopleKey } from '../../tools/support/people-data/people-keys.ts'
 import { ServerData } from '../../tools/support/people-data/server-data.ts'
@@ -65,7 +66,7 @@ const ended = (change: ChangeInfo): Promise<ChangeInfo> => told(change, ({ ended
 
 async function carryOut(wanted: Wanted): Promise<void> {
   const { status, message } = await ended(await start(wanted))
-  expect(status, message).toBe('done')
+  expect(status, inEnglish(message)).toBe('done')
 }
 
 async function stopped(change: ChangeInfo): Promise<ChangeInfo> {

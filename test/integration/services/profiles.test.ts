@@ -7,6 +7,7 @@ import type { Result } from '../../../src-main/contract/errors.ts'
 import type { Session } from '../../../src-main/contract/session.ts'
 import { createServices, type Services } from '../../../src-main/services/index.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
+import { inEnglish } from '../../tools/support/in-english.ts'
 import { startNode, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { until } from '../../tools/support/until.ts'
 
@@ -42,7 +43,7 @@ describe('saved connections, over the contract', () => {
     (await session.handle(name, arg)) as Result<CallAnswers[N]>
   async function value<N extends CallName>(name: N, arg: CallArgument<N>): Promise<CallAnswers[N]> {
     const result = await call(name, arg)
-    if (!result.ok) throw new Error(`${name}: ${result.code} ${result.message}`)
+    if (!result.ok) throw new Error(`${name}: ${result.code} ${inEnglish(result.message)}`)
     return result.value
   }
 

@@ -4,8 +4,10 @@ import { connect } from 'node:net'
 import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { toldZh } from '../../../src-renderer/i18n/told-zh.ts'
+import type { Message } from '../../../src-main/shared/message.ts'
+import { renderZh } from '../../../src-renderer/i18n/messages/zh.ts'
 import { freePortRow } from '../../tools/support/free-ports.ts'
+import { inEnglish } from '../../tools/support/in-english.ts'
 import { until } from '../../tools/support/until.ts'
 import { WorkbenchLab } from './workbench-lab.ts'
 
@@ -18,14 +20,14 @@ const NODES = [[{ id: 0, weight: 1 }]]
 
 /** The page can say it in Chinese. */
 function expectRefusal(result: { readonly ok: boolean }, words: string): void {
-  expect(result).toMatchObject({ ok: false, message: expect.stringContaining(words) })
-  expect(toldZh((result as unknown as { message: string }).message)).toMatch(/[\u4e00-\u9fff]/)
+  expect(inEnglish(result)).toMatchObject({ ok: false, message: expect.stringContaining(words) })
+  expect(renderZh((result as unknown as { message: Message }).message)).toMatch(/[\u4e00-\u9fff]/)
 }
 
 it('the lab keeps its keys when a source has none, and takes a sample from all over a long list', async () => {
   const { page, connectionId } = lab
-  expectRefusal(await page.call('partition.keys', { from: 'cluster', connectionId }), 'no keys')
-  expectRefusal(await page.call('partition.keys', { from: 'text', text: '\n\n' }), 'no keys')
+  expectRefusal(await page.callWithCodes('partition.keys', { from: 'cluster', connectionId }), 'no keys')
+  expectRefusal(await page.callWithCodes('partition.keys', { from: 'text', text: '\n\n' }), 'no keys')
   expect((await page.value('partition.compare', { history: NODES, virtualNodes: 1 })).keyCount).toBe(10_000)
   const text = Array.from({ length: 200_000 }, (_, at) => (at < 100_000 ? 'same' : `k${at}`)).join('\n')
   expect(await page.value('partition.keys', { from: 'text', text })).toEqual({ keyCount: 50_001, isSample: true })
@@ -38,18 +40,18 @@ it('an export says what is wrong with a choice, and takes a folder in quotes', a
     name: 'shop',
     firstPort: 7000,
   } as const
-  expectRefusal(await lab.page.call('deploy.preview', { ...choices, name: 'Shop' }), 'The name')
-  expectRefusal(await lab.page.call('deploy.preview', { ...choices, host: 'localhost' }), 'IPv4')
-  expectRefusal(await lab.page.call('deploy.preview', { ...choices, host: '127.0.0.1' }), 'loopback')
-  expectRefusal(await lab.page.call('deploy.preview', { ...choices, firstPort: 55_534 }), '55535')
+  expectRefusal(await lab.page.callWithCodes('deploy.preview', { ...choices, name: 'Shop' }), 'The name')
+  expectRefusal(await lab.page.callWithCodes('deploy.preview', { ...choices, host: 'localhost' }), 'IPv4')
+  expectRefusal(await lab.page.callWithCodes('deploy.preview', { ...choices, host: '127.0.0.1' }), 'loopback')
+  expectRefusal(await lab.page.callWithCodes('deploy.preview', { ...choices, firstPort: 55_534 }), '55535')
   expectRefusal(
-    await lab.page.call('deploy.preview', { ...choices, source: { primaries: 200, replicas: 1 } }),
+    await lab.page.callWithCodes('deploy.preview', { ...choices, source: { primaries: 200, replicas: 1 } }),
     'at most 240',
   )
   await lab.page.value('deploy.save', { ...choices, folder: ` "${join(lab.home, 'my shop')}" ` })
   expect(existsSync(join(lab.home, 'my shop/compose.yaml'))).toBe(true)
   expectRefusal(
-    await lab.page.call('deploy.save', { ...choices, folder: join(lab.home, 'my shop/compose.yaml/x') }),
+    await lab.page.callWithCodes('deploy.save', { ...choices, folder: join(lab.home, 'my shop/compose.yaml/x') }),
     'Cannot write',
   )
 })
@@ -63,11 +65,17 @@ it('a proxy follows its connection: into its traces, to read-only, and to its en
     lendsLogin: true,
     password: 'secret',
   } as const
-  expectRefusal(await page.call('proxy.start', { ...start, port: lab.sandbox.nodes[0]!.port }), 'in use')
+  expectRefusal(await page.callWithCodes('proxy.start', { ...start, port: lab.sandbox.nodes[0]!.port }), 'in use')
   expect(
-    await page.call('proxy.start', { ...start, tls: { certFile: join(lab.home, 'none.crt'), keyFile: 'none.key' } }),
+    await page.callWithCodes('proxy.start', {
+      ...start,
+      tls: { certFile: join(lab.home, 'none.crt'), keyFile: 'none.key' },
+    }),
   ).toMatchObject({ ok: false, message: expect.stringContaining('none.crt') })
-  const [first, second] = await Promise.all([page.call('proxy.start', start), page.call('proxy.start', start)])
+  const [first, second] = await Promise.all([
+    page.callWithCodes('proxy.start', start),
+    page.callWithCodes('proxy.start', start),
+  ])
   expect(JSON.stringify(first)).not.toContain('secret')
   expectRefusal(second, 'already')
 

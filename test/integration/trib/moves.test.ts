@@ -20,6 +20,7 @@ import {
 import { TribNode } from '../../../src-main/trib/trib-node.ts'
 import { Seeded } from '../../tools/fuzz/seeded.ts'
 import { beforeCommand } from '../../tools/support/before-command.ts'
+import { inEnglish } from '../../tools/support/in-english.ts'
 import { asExpected, compareKeys, readServers } from '../../tools/support/people-data/compare-keys.ts'
 import type { KeyState } from '../../tools/support/people-data/key-state.ts'
 import { drawPeopleKeys } from '../../tools/support/people-data/people-keys.ts'
@@ -275,7 +276,9 @@ describe('a copied slot that its owner has opened, with the keys still there', (
       source.port,
     )
     const notes: string[] = []
-    const { operationId } = await failToMove({}, (event) => notes.push(event.kind === 'note' ? event.text : ''))
+    const { operationId } = await failToMove({}, (event) =>
+      notes.push(event.kind === 'note' ? inEnglish(event.text) : ''),
+    )
     vi.restoreAllMocks()
     expect(notes.join('\n')).toContain('had copies of 1 key(s)')
     await resumeOperation(operationId!, request())

@@ -6,6 +6,7 @@ import { Cluster } from 'ioredis'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { Sandbox } from '../../../src-main/sandbox/sandbox.ts'
 import { restartNodes, type TribEvent } from '../../../src-main/trib/api.ts'
+import { inEnglish } from '../../tools/support/in-english.ts'
 import { variants } from '../../tools/support/tier.ts'
 import { ask } from '../sandbox/ask.ts'
 import { isKindMissing, KIND_NAMES, serverProgram, type ServerKind } from '../../tools/support/server-kinds.ts'
@@ -96,7 +97,7 @@ describe.each(variants(['slotscope', 'redis-server', 'valkey-9'], 'slotscope', '
         }
         // Built-in nodes are restarted as a user does it who is told to: trib notices when a node is back.
         const byHand = (event: TribEvent): void => {
-          const port = event.kind === 'request' ? /^Restart \S+:(\d+) now/.exec(event.text)?.[1] : undefined
+          const port = event.kind === 'request' ? /^Restart \S+:(\d+) now/.exec(inEnglish(event.text))?.[1] : undefined
           if (port !== undefined) void restart(Number(port))
         }
         await restartNodes({

@@ -15,6 +15,7 @@ import { tellNewOwner } from '../../../src-main/trib/mover/hand-over.ts'
 import { NodePool } from '../../../src-main/trib/operation/node-pool.ts'
 import { TribRefusal } from '../../../src-main/trib/refusal.ts'
 import { TribNode } from '../../../src-main/trib/trib-node.ts'
+import { inEnglish } from '../../tools/support/in-english.ts'
 import { startNode, type TestNode, untilClusterOk } from '../../tools/support/redis-nodes.ts'
 import { REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'
 import { variants } from '../../tools/support/tier.ts'
@@ -95,7 +96,8 @@ describe('nodes that are restarted while trib works', () => {
       expect(await owner.text('cluster', 'nodes')).toContain(holderId)
       let back: Promise<void> | undefined
       const onEvent = (event: TribEvent): void => {
-        if (event.kind === 'step' && event.text.startsWith('Check slots coverage')) back ??= restartSlowly(owner)
+        if (event.kind === 'step' && inEnglish(event.text).startsWith('Check slots coverage'))
+          back ??= restartSlowly(owner)
       }
       const { refusals } = await fix({
         seed: { host: '127.0.0.1', port: third.port },

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { ConnectFailure, failureOfError, failureOfReply } from '../../../src-main/client/connect-failure.ts'
+import { clientMessages } from '../../../src-main/client/messages.ts'
 
 const AT = { host: 'redis-1', port: 6379 }
 const coded = (code: string, message = 'as it is'): Error => Object.assign(new Error(message), { code })
@@ -84,7 +85,7 @@ describe('why a node could not be used', () => {
     ['tunnel', 'x', 'The SSH tunnel through redis-1:6379 failed: x.'],
     [
       'host-key',
-      'SHA256:b, expected SHA256:a',
+      clientMessages.otherHostKey('SHA256:b', 'SHA256:a'),
       'The SSH server redis-1:6379 shows another key than before: SHA256:b, expected SHA256:a. Somebody may be intercepting the connection. Go on only if you know why the key changed.',
     ],
     [

@@ -3,7 +3,7 @@ import { BUILT_IN_DRILLS } from '../../../src-main/drills/drill/built-in-drills.
 import { readDrill } from '../../../src-main/drills/drill/drill-file.ts'
 import { playedStep } from '../../../src-main/drills/drill/drill-steps.ts'
 import { textOfFile } from '../../../src-main/shared/user-text.ts'
-import { toldZh } from '../../../src-renderer/i18n/told-zh.ts'
+import { renderZh } from '../../../src-renderer/i18n/messages/zh.ts'
 import { SAVED_FORMS } from '../../tools/support/saved-forms.ts'
 
 const withStep = (step: string): string => `title: Mine\nsteps:\n  - do: heal\n  - ${step}\n`
@@ -77,6 +77,8 @@ describe('a drill file', () => {
     ['#'.repeat(100_001), 'A drill may have at most 100000 characters.'],
   ])('is refused with its line and the reason, in both languages (%#)', (yaml, message) => {
     expect(() => readDrill(yaml)).toThrow(message)
-    expect(toldZh(message)).not.toMatch(/Line|must|missing|needs|there is|has no|can't|may have/)
+    expect(() => readDrill(yaml)).toThrow(
+      expect.toSatisfy(({ text }) => !/Line|must|missing|needs|there is|has no|can't|may have/.test(renderZh(text))),
+    )
   })
 })

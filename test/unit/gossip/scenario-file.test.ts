@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { planOf } from '../../../src-main/gossip/plan.ts'
-import { readScenario } from '../../../src-main/gossip/scenario-file.ts'
+import { type ScenarioRefusal, readScenario } from '../../../src-main/gossip/scenario-file.ts'
 import { scenarioFor } from '../../../src-main/gossip/wanted-scenario.ts'
-import { toldZh } from '../../../src-renderer/i18n/told-zh.ts'
+import { renderZh } from '../../../src-renderer/i18n/messages/zh.ts'
 import { readScenarios } from '../../tools/sim/scenario.ts'
 import { sixNodes } from './played.ts'
 
@@ -40,7 +40,8 @@ it.each([
 ])('refuses a bad one and says why, in Chinese too: %#', (text, words) => {
   expect(() => readScenario(text)).toThrow(
     expect.toSatisfy(
-      ({ message }: Error) => message.includes(words) && !/must|is missing|This is/.test(toldZh(message)),
+      ({ message, text }: ScenarioRefusal) =>
+        message.includes(words) && !/must|is missing|This is/.test(renderZh(text)),
     ),
   )
 })

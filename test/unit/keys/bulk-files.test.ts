@@ -7,6 +7,7 @@ import { bytesFromExact } from '../../../src-main/shared/quoting/exact-text.ts'
 import { FLAWS } from '../../../src-main/keys/bulk/file-item.ts'
 import { itemsOfFile } from '../../../src-main/keys/bulk/read-file.ts'
 import { HOSTILE_CORPUS } from '../../tools/support/hostile-corpus.ts'
+import { inEnglish } from '../../tools/support/in-english.ts'
 import { SAVED_FORMS } from '../../tools/support/saved-forms.ts'
 
 /** Each key as `line key=value`, each bad line as `line: reason`. @param chunkBytes of the chunks after the first, which has 100 */
@@ -23,8 +24,8 @@ async function read(file: string | Buffer, chunkBytes = 64 * 1024): Promise<stri
             `${item.line} ${item.piece.key}=${'bytes' in item.piece.value ? item.piece.value.bytes : item.piece.value.form}`,
           ),
         )
-      else if ('flaw' in item) said.push(item.flaw)
-      else if ('line' in item) said.push(`${item.line}: ${'bad' in item ? item.bad : 'header'}`)
+      else if ('flaw' in item) said.push(inEnglish(item.flaw))
+      else if ('line' in item) said.push(`${item.line}: ${'bad' in item ? inEnglish(item.bad) : 'header'}`)
     }
   }
   return said

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { ChangeRun, TribRefusal, type RunHandles, type TribEvent } from '../../../src-main/trib/api.ts'
+import { tribMessages } from '../../../src-main/trib/messages/trib.ts'
 import type { Step } from '../../../src-main/trib/plan/step.ts'
 
 const STEP: Step = { do: 'replicate', nodeId: 'aaaa', primaryId: 'bbbb', previousId: null }
@@ -225,9 +226,7 @@ describe('a change while it runs', () => {
 
   it('fails without the commands for which the app has buttons', async () => {
     const { run } = started(() =>
-      Promise.reject(
-        new TribRefusal('MOVE_FAILED', ['[ERR] No. To undo: wait', '    To continue: resume', '    To undo: rollback']),
-      ),
+      Promise.reject(new TribRefusal('MOVE_FAILED', ['[ERR] No. To undo: wait', tribMessages.howToGoOn('reshard-1')])),
     )
     await run.ended
     expect(run.progress.message).toBe('No. To undo: wait')

@@ -1,6 +1,7 @@
 import { DeployRefusal, numberSetting } from '../../blueprint.ts'
 import type { Deployment } from '../../deployment.ts'
 import type { ExportWarning } from '../../export-data.ts'
+import { deployMessages } from '../../messages.ts'
 import { warnIf } from '../../warnings.ts'
 
 const MIB = 1024 ** 2
@@ -29,10 +30,7 @@ export function sizesOf({ settings, usedBytes, unmeasured = [], layout }: Deploy
       : Math.max(roundUp(4 * usedBytes, UNITS.Gi), USUAL_MEMORY_BYTES)
   const memoryBytes = layout.memory === undefined ? usualBytes : bytesOf(layout.memory)
   const leastBytes = Math.max(roundUp(MIN_MEMORY_PER_MAXMEMORY * maxmemoryBytes, MIB), 64 * MIB)
-  if (memoryBytes < leastBytes)
-    throw new DeployRefusal(
-      `A pod needs at least ${quantity(leastBytes)} of memory, or it is killed before it reaches maxmemory.`,
-    )
+  if (memoryBytes < leastBytes) throw new DeployRefusal(deployMessages.tooLittleMemory(quantity(leastBytes)))
   const storageBytes =
     layout.storage === undefined
       ? Math.max(roundUp(2 * memoryBytes, UNITS.Gi), MIN_STORAGE_BYTES)
@@ -62,7 +60,7 @@ function roundUp(bytes: number, unitBytes: number): number {
 
 function bytesOf(text: string): number {
   const found = /^([1-9]\d{0,5})(Mi|Gi|Ti)$/.exec(text)
-  if (found === null) throw new DeployRefusal('A size must be a whole number with Mi, Gi or Ti, such as 512Mi or 4Gi.')
+  if (found === null) throw new DeployRefusal(deployMessages.badSize)
   return Number(found[1]) * UNITS[found[2] as keyof typeof UNITS]
 }
 

@@ -6,6 +6,7 @@ import { NodeConnection } from '../../../client/node-connection.ts'
 import { serverWords } from '../../server-words.ts'
 import { TribRefusal } from '../../refusal.ts'
 import type { NodeAccess } from '../../../client/target.ts'
+import { importMessages } from '../../messages/import.ts'
 
 /** What has changed at a server since somebody last took it. */
 export interface Changes {
@@ -105,12 +106,6 @@ export class ChangeFeed {
 
 function refuseServer(name: string, version: string | undefined, message: Bytes): TribRefusal {
   const isOld = version !== undefined && Number(version.split('.')[0]) < 6
-  if (isOld)
-    return new TribRefusal('BAD_ARGUMENT', [
-      `[ERR] ${name} is Redis ${version}, which cannot say which keys change: that came with Redis 6.`,
-      '      Update it first, or import without --live while nobody writes.',
-    ])
-  return new TribRefusal('BAD_ARGUMENT', [
-    `[ERR] ${name} does not say which keys change. It replied to CLIENT TRACKING: ${serverWords(message)}`,
-  ])
+  if (isOld) return new TribRefusal('BAD_ARGUMENT', [importMessages.noTracking(name, version)])
+  return new TribRefusal('BAD_ARGUMENT', [importMessages.trackingRefused(name, serverWords(message))])
 }

@@ -1,5 +1,6 @@
 import type { Bytes } from '../../../shared/bytes.ts'
 import { ConnectFailure } from '../../../client/connect-failure.ts'
+import { importMessages } from '../../messages/import.ts'
 import { clockDifferenceMs } from '../../mover/clock-difference.ts'
 import { refuseTarget, isLastingRefusal } from '../../mover/target-probe.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
@@ -132,5 +133,5 @@ export class ClusterSide {
 
 function refuse(name: string, key: Bytes, message: Bytes): TribRefusal {
   if (isLastingRefusal(message)) return refuseTarget({ name }, message)
-  return new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${name} does not take ${keyText(key)}: ${message}`])
+  return new TribRefusal('COMMAND_FAILED', [importMessages.keyRefused(name, keyText(key), message)])
 }

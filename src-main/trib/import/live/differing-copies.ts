@@ -2,6 +2,7 @@ import type { Bytes } from '../../../shared/bytes.ts'
 import { FOOTER_BYTES } from '../../../engine/replication/rdb/payload-facts.ts'
 import { keepAside, unusedFolder } from '../../backup/keep-aside.ts'
 import { readKeys } from '../../backup/key-reader.ts'
+import { importMessages } from '../../messages/import.ts'
 import { readPortions } from '../../read-portions.ts'
 import { refuseStopped, TribRefusal } from '../../refusal.ts'
 import { shellLine } from '../../shell-line.ts'
@@ -9,7 +10,6 @@ import type { TribNode } from '../../trib-node.ts'
 import { readActivity } from '../../verify/activity.ts'
 import { infoOf } from './info-of.ts'
 import type { CopierParts } from './live-copier.ts'
-import { lostWritesWarning } from './live-words.ts'
 import { readCopies } from './read-copies.ts'
 
 const BATCH = 500
@@ -41,9 +41,9 @@ export async function saveDifferingCopies(parts: Parts): Promise<void> {
       const command = shellLine(['restore', '--replace', nodes.nameOf(nodes.primaryIds[0]!), folder])
       onEvent({
         kind: 'warning',
-        text: `The cluster has other values than ${source.name} for ${savedCount} of its keys. They may be newer, so they are saved. To bring them back: ${command}`,
+        text: importMessages.differingSaved(source.name, savedCount, command),
       })
-      verification?.doubtForGood(lostWritesWarning(source.name))
+      verification?.doubtForGood(importMessages.writesMayBeLost(source.name))
     }
   }
   if (history !== undefined) record.follows(history)
@@ -79,8 +79,6 @@ async function saveSome(keys: readonly Bytes[], folder: string, { source, cluste
     return own.map(({ key }) => (elsewhere.includes(key) ? { kind: 'elsewhere' as const } : undefined))
   })
   if ([...outcomes.values()].some((outcome) => outcome !== undefined))
-    throw new TribRefusal('MOVE_FAILED', [
-      `[ERR] Not all copies can be compared with ${source.name}, because a node of the cluster is away or slots are moving. Try again later.`,
-    ])
+    throw new TribRefusal('MOVE_FAILED', [importMessages.cannotCompare(source.name)])
   return savedCount
 }

@@ -11,6 +11,7 @@ import { SENTINEL_SECRETS } from '../../command-line/options.ts'
 import { refusalOfFailure, TribRefusal } from '../../refusal.ts'
 import { TribNode } from '../../trib-node.ts'
 import type { NodeAccess } from '../../../client/target.ts'
+import { importMessages } from '../../messages/import.ts'
 import { unlessGone } from '../../verify/holders.ts'
 import { logInAtSource } from '../import-source.ts'
 import { sentinelAnswers } from './sentinel-answers.ts'
@@ -42,9 +43,7 @@ export async function findSource(
 ): Promise<SourcePlace> {
   if (!isSentinel && !(await isSentinelAt(address, access.servers))) {
     if (name !== undefined)
-      throw new TribRefusal('BAD_ARGUMENT', [
-        `[ERR] ${formatAddress(address)} is no sentinel, so it knows no names. Give a sentinel with --from-sentinel.`,
-      ])
+      throw new TribRefusal('BAD_ARGUMENT', [importMessages.noSentinelForName(formatAddress(address))])
     return { ...address, db }
   }
   const { chosen, others } = await askSentinel(address, name, access.sentinels)
@@ -93,7 +92,7 @@ export async function findPrimary(
  */
 export function refuseForeign(named: readonly NodeAddress[], address: NodeAddress): void {
   if (new NetworkPath({ seeds: named }).isForeign(address))
-    throw new ConnectFailure('foreign', address, 'not asked, as it is another machine than the one you named')
+    throw new ConnectFailure('foreign', address, importMessages.foreignMachine)
 }
 
 /** Whom a server copies, and who copies it. A user who may not run INFO is answered by ROLE. @throws ConnectFailure */
@@ -128,9 +127,7 @@ async function askSentinel(
   try {
     const masters = await sentinel.send(['SENTINEL', 'MASTERS'])
     if (masters.type === 'error')
-      throw new TribRefusal('BAD_ARGUMENT', [
-        `[ERR] ${sentinel.name} is no sentinel, or does not answer as one: ${masters.message}`,
-      ])
+      throw new TribRefusal('BAD_ARGUMENT', [importMessages.noSentinel(sentinel.name, masters.message)])
     const chosen = chooseName(
       sentinel.name,
       watchedNames(masters),
@@ -180,9 +177,6 @@ async function connectSentinel(address: NodeAddress, access: NodeAccess): Promis
   } catch (error) {
     if (!(error instanceof ConnectFailure) || !['no-auth', 'wrong-password'].includes(error.reason)) throw error
     const { code, lines } = refusalOfFailure(error)
-    throw new TribRefusal(code, [
-      ...lines,
-      `      It is a sentinel, which may have a password of its own: give ${SENTINEL_SECRETS}.`,
-    ])
+    throw new TribRefusal(code, [...lines, importMessages.sentinelNeedsPassword(SENTINEL_SECRETS)])
   }
 }

@@ -1,4 +1,6 @@
 import { infoFields } from '../../../client/replies/info.ts'
+import type { Message } from '../../../shared/message.ts'
+import { importMessages } from '../../messages/import.ts'
 import type { TribNode } from '../../trib-node.ts'
 
 /**
@@ -27,10 +29,10 @@ export interface LastingCounts {
 }
 
 /** What the numbers say against a switch-over; undefined for nothing. */
-export function whatIsMissing({ source, copied, cluster, volatileHashes = 0 }: LastingCounts): string | undefined {
+export function whatIsMissing({ source, copied, cluster, volatileHashes = 0 }: LastingCounts): Message | undefined {
   if (source !== undefined && Math.abs(source - copied) > volatileHashes)
-    return `The source has ${source} keys that don't expire, and ${copied} of them were copied.`
+    return importMessages.copiedCountDiffers(source, copied)
   if (cluster !== undefined && cluster < copied - volatileHashes)
-    return `The cluster was given ${copied} keys that don't expire, and has only ${cluster}. Does it evict keys? See maxmemory and maxmemory-policy.`
+    return importMessages.clusterCountDiffers(copied, cluster)
   return undefined
 }

@@ -8,6 +8,7 @@ import { replyBytes } from '../../../resp/reply-value.ts'
 import { keepAside } from '../../backup/keep-aside.ts'
 import { readKeys } from '../../backup/key-reader.ts'
 import { overwrittenByImport, type OverwrittenValues } from '../../backup/overwritten-values.ts'
+import { importMessages } from '../../messages/import.ts'
 import type { MoveMeter } from '../../mover/move-meter.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import { refuseFieldsAt } from '../../preflight/clocks.ts'
@@ -27,7 +28,7 @@ import type { TribNode } from '../../trib-node.ts'
 import type { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
 import type { LiveSource } from './live-source.ts'
-import { keptCopiesWarning, lostWritesWarning } from './live-words.ts'
+import { keptCopiesWarning } from './live-words.ts'
 import { mayBeStream, readCopies, type SourceKey } from './read-copies.ts'
 
 /** So many batches are on their way at a time: one is read while others are written. */
@@ -86,9 +87,7 @@ export class LiveCopier {
       due = this.later.splice(0)
       if (due.length === 0) return
       if (performance.now() - startedAt > CLUSTER_TIMEOUT_MS)
-        throw new TribRefusal('MOVE_FAILED', [
-          `[ERR] No node of the cluster takes ${keyText(due[0]!)} and ${due.length - 1} other keys.`,
-        ])
+        throw new TribRefusal('MOVE_FAILED', [importMessages.noNodeTakes(keyText(due[0]!), due.length - 1)])
       this.refuseStopped()
       await delay(TRY_AGAIN_MS)
       await this.parts.cluster.markStale()
@@ -214,7 +213,7 @@ export class LiveCopier {
   /** @throws TribRefusal if the user has stopped the import */
   refuseStopped(): void {
     if (this.parts.context.signal?.aborted === true)
-      throw new TribRefusal('CANCELLED', [`*** Stopped. ${this.parts.source.name} serves as before.`])
+      throw new TribRefusal('CANCELLED', [importMessages.stopped(this.parts.source.name)])
   }
 
   private async copyBatch(keys: readonly Bytes[], isTold: boolean): Promise<void> {
@@ -371,9 +370,9 @@ export class LiveCopier {
     this.hasSaved = true
     onEvent({
       kind: 'warning',
-      text: `Copies of keys that ${source.name} no longer has are saved in ${asideFolder}, and then deleted.`,
+      text: importMessages.goneCopiesSaved(source.name, asideFolder),
     })
-    if (this.parts.record.hasNewSource) verification?.doubtForGood(lostWritesWarning(source.name))
+    if (this.parts.record.hasNewSource) verification?.doubtForGood(importMessages.writesMayBeLost(source.name))
   }
 }
 

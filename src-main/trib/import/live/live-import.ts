@@ -1,12 +1,14 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../../shared/bytes.ts'
 import { ConnectFailure } from '../../../client/connect-failure.ts'
+import { clientMessages } from '../../../client/messages.ts'
 import { scanKeys } from '../../key-scan.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { ImportLiveStep } from '../../plan/step.ts'
 import { refuseThreadedWrites } from '../../preflight/threaded-writes.ts'
 import { TribRefusal } from '../../refusal.ts'
-import { plural } from '../../../shared/plural.ts'
+import { importMessages } from '../../messages/import.ts'
+import { tribMessages } from '../../messages/trib.ts'
 import { keysOfServer } from '../../verify/coming-keys.ts'
 import type { ComingKeys } from '../../verify/expectation.ts'
 import { warnOfSource } from '../describe-source.ts'
@@ -17,7 +19,7 @@ import { FollowMeter } from './follow-meter.ts'
 import { LiveCopier } from './live-copier.ts'
 import { LiveLibraries } from './live-libraries.ts'
 import type { LiveSource } from './live-source.ts'
-import { takenLines, type SwitchedEnd, unseenSwapWarning } from './live-words.ts'
+import { takenLines, type SwitchedEnd } from './live-words.ts'
 import { doubtScripts, refuseRunningScripts } from './script-calls.ts'
 import { countSilentCalls, type SilentCalls } from './silent-changes.ts'
 import { switchOver, type SwitchOverEnd } from './switch-over.ts'
@@ -103,7 +105,7 @@ export class LiveImport {
         if (isVerified === undefined) continue
         this.context.onEvent({
           kind: isVerified ? 'ok' : 'note',
-          text: `${this.record.keyCount} keys are copied. The cluster now follows ${this.source.name}.`,
+          text: importMessages.following(this.record.keyCount, this.source.name),
         })
         isFirst = false
         isCompared = cue.isGiven
@@ -119,8 +121,8 @@ export class LiveImport {
         isCompared = !this.needsLook
         if (++attempt === MAX_ATTEMPTS)
           throw new TribRefusal('MOVE_FAILED', [
-            `[ERR] ${this.source.name} could not be switched over. It serves as before.`,
-            ...(end?.kind === 'look-again' ? [`      ${end.why}`] : []),
+            importMessages.notSwitchedOver(this.source.name),
+            ...(end?.kind === 'look-again' ? [tribMessages.detail(end.why)] : []),
           ])
       }
       await delay(ROUND_MS)
@@ -173,10 +175,7 @@ export class LiveImport {
       [source.node, ...(await cluster.nodes())].map((node) => node.databaseSize()),
     )
     const moreCount = sizes.reduce((sum, size) => sum + size, 0) - atSource
-    if (moreCount > 0)
-      verification.doubt(
-        `The cluster has ${plural(moreCount, 'key')} more than ${source.name}. One of its primaries was restarted or replaced meanwhile, so keys that were deleted may be back.`,
-      )
+    if (moreCount > 0) verification.doubt(importMessages.deletedMayBeBack(moreCount, source.name))
   }
 
   private tellTaken(): void {
@@ -198,7 +197,7 @@ export class LiveImport {
     if (now - (this.waitingSinceMs ?? now) > TAKEN_TIMEOUT_MS)
       throw new TribRefusal(
         'BUSY_KEYS',
-        takenLines(taken).map((line, i) => `${i === 0 ? '[ERR]' : '     '} ${line}`),
+        takenLines(taken).map((line, i) => (i === 0 ? tribMessages.error(line) : tribMessages.detail(line))),
       )
     return taken.size > 0
   }
@@ -212,7 +211,7 @@ export class LiveImport {
       if (this.context.signal?.aborted === true) throw error
       this.context.onEvent({
         kind: 'warning',
-        text: `The connection to ${this.source.name} was lost. Looking for its primary, to compare all keys again.`,
+        text: importMessages.sourceLost(this.source.name),
       })
       await this.goToPrimary()
       return undefined
@@ -223,7 +222,7 @@ export class LiveImport {
     this.needsLook = true
     this.libraries.forgetSource()
     await this.source.reconnect()
-    this.context.onEvent({ kind: 'ok', text: `${this.source.name} is the primary.` })
+    this.context.onEvent({ kind: 'ok', text: importMessages.primaryFound(this.source.name) })
   }
 
   /** A server without a saved data set is empty after a restart. Then the cluster has the only copies, which must not follow. */
@@ -235,15 +234,12 @@ export class LiveImport {
     const copyCount = await cluster.countPresent([...record.keys()])
     if (copyCount < FEW_KEYS || keyCount >= copyCount / 2) return
     record.reportedEmptied(true)
-    throw new TribRefusal('MOVE_FAILED', [
-      `[ERR] ${this.source.name} has only ${keyCount} keys left. The cluster has copies of ${copyCount}, which may be the last ones.`,
-      '      If that is as it should be, continue: the copies are saved beside the journal before they are deleted.',
-    ])
+    throw new TribRefusal('MOVE_FAILED', [importMessages.sourceShrank(this.source.name, keyCount, copyCount)])
   }
 
   /** Brings the cluster level with what was told up to now. */
   private async catchUp(): Promise<void> {
-    if (!this.source.isOpen) throw new ConnectFailure('lost', this.source.node.address, 'Server closed the connection')
+    if (!this.source.isOpen) throw new ConnectFailure('lost', this.source.node.address, clientMessages.closedByServer)
     if (this.needsLook) return this.lookAtAll()
     const silent = await this.silentChanges()
     if (this.needsLook) return undefined
@@ -276,7 +272,7 @@ export class LiveImport {
     this.askedAtMs = performance.now()
     if (await this.source.isReplaced()) {
       this.source.close()
-      throw new ConnectFailure('lost', this.source.node.address, 'it is no primary any more')
+      throw new ConnectFailure('lost', this.source.node.address, importMessages.noPrimaryAnyMore)
     }
     await this.context.verification?.refuseEvictions()
     const before = this.silentCalls
@@ -291,7 +287,7 @@ export class LiveImport {
   private async lookAtAll(): Promise<void> {
     const { source, context, copier } = this
     this.silentCalls = await countSilentCalls(source.node)
-    if (this.silentCalls === undefined) context.verification?.doubtForGood(unseenSwapWarning(source.name))
+    if (this.silentCalls === undefined) context.verification?.doubtForGood(importMessages.swapUnnoticed(source.name))
     await this.cluster.hasChanged()
     await context.verification?.watchServer(source.node)
     await this.refuseEmptied()
@@ -300,9 +296,7 @@ export class LiveImport {
     const keyCount = await source.node.databaseSize()
     context.onEvent({ kind: 'step', text: `Copying ${keyCount} keys from DB ${this.step.source.db} of ${source.name}` })
     if (keyCount > MAX_KEYS)
-      throw new TribRefusal('BAD_ARGUMENT', [
-        `[ERR] ${source.name} has ${keyCount} keys. A live import takes at most ${MAX_KEYS}.`,
-      ])
+      throw new TribRefusal('BAD_ARGUMENT', [importMessages.tooManyKeys(source.name, keyCount, MAX_KEYS)])
     const meter = context.meter.again()
     meter.expect(0, keyCount)
     const seen = new Set<Bytes>()
@@ -335,7 +329,7 @@ export class LiveImport {
     if (end.kind === 'look-again') {
       this.needsLook = true
       this.hasLookedAgain = true
-      context.onEvent({ kind: 'warning', text: `${end.why} Comparing all keys again before the switch-over.` })
+      context.onEvent({ kind: 'warning', text: importMessages.comparingAgain(end.why) })
       if (end.isReplaced === true) await this.goToPrimary()
     } else if (end.kind === 'too-slow')
       context.onEvent({

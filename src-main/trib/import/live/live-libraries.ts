@@ -4,6 +4,7 @@ import { keepLibrariesAside, unusedFolder } from '../../backup/keep-aside.ts'
 import type { NamedCode } from '../../backup/library-file.ts'
 import { carryLibraries, presentPrimaries } from '../../carry-libraries.ts'
 import { listLibraries, notIn, type Libraries } from '../../function-libraries.ts'
+import { importMessages } from '../../messages/import.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { TribNode } from '../../trib-node.ts'
 import { restoreReplacedLibraries, stayingLibrariesWarning } from '../restore-overwritten.ts'
@@ -111,7 +112,7 @@ export class LiveLibraries {
     this.left.add(name)
     this.context.onEvent({
       kind: 'warning',
-      text: `The source no longer has function library ${name}. It may have lost it, so the cluster's copy stays. If it was deleted, send FUNCTION DELETE to all primaries.`,
+      text: importMessages.libraryGone(name),
     })
   }
 
@@ -123,7 +124,7 @@ export class LiveLibraries {
     this.saved.add(markOf(name, code))
     onEvent({
       kind: 'warning',
-      text: `The source no longer has this code of function library ${name}. The cluster's copy is saved in ${folder}, and then follows the source.`,
+      text: importMessages.libraryChanged(name, folder),
     })
   }
 }

@@ -1,11 +1,13 @@
 import { formatAddress, sameAddress, type NodeAddress } from '../../../shared/address.ts'
 import { ConnectFailure } from '../../../client/connect-failure.ts'
+import type { Message } from '../../../shared/message.ts'
+import { importMessages } from '../../messages/import.ts'
 import type { OperationContext } from '../../operation/operation-context.ts'
 import { waitFor } from '../../operation/wait-joined.ts'
 import { TribNode } from '../../trib-node.ts'
 import { unlessGone } from '../../verify/holders.ts'
 import { connectSource } from '../import-source.ts'
-import { belongsWith, promotedReplicas, rivalWarning, strangerWarning } from '../source-replicas.ts'
+import { belongsWith, promotedReplicas } from '../source-replicas.ts'
 import { ChangeFeed } from './change-feed.ts'
 import { findPrimary, refuseForeign, roleOf, watchedReplicas, type SourceAccess } from './find-source.ts'
 import { sentinelAnswers } from './sentinel-answers.ts'
@@ -67,7 +69,7 @@ export class LiveSource {
     this.close()
     const { sentinels } = this.place
     let address: NodeAddress = this.node.address
-    const lackOf = async (): Promise<string | undefined> => {
+    const lackOf = async (): Promise<Message | undefined> => {
       try {
         if (sentinels !== undefined) address = await findPrimary(sentinels, this.access.sentinels)
         ;({ node: this.node, feed: this.feed } = await openPrimary(
@@ -77,7 +79,7 @@ export class LiveSource {
         return undefined
       } catch (error) {
         if (error instanceof ConnectFailure && ['unreachable', 'timeout', 'lost', 'refused'].includes(error.reason))
-          return error.message
+          return error.text
         throw error
       }
     }
@@ -100,24 +102,23 @@ export class LiveSource {
    * Reasons to think that clients may have written to another server than this one.
    * @param replicas as `replicas` gives them
    */
-  async rivalWarnings(replicas: readonly TribNode[]): Promise<string[]> {
+  async rivalWarnings(replicas: readonly TribNode[]): Promise<Message[]> {
     const { sentinels } = this.place
     if (sentinels === undefined)
-      return (await promotedReplicas(this.node, [...this.known.values()], this.access.servers)).map(rivalWarning)
+      return (await promotedReplicas(this.node, [...this.known.values()], this.access.servers)).map(
+        importMessages.secondPrimary,
+      )
     const [answers, roles] = await Promise.all([
       sentinelAnswers(sentinels, this.access.sentinels),
       Promise.all(replicas.map((replica) => unlessGone(() => roleOf(replica)))),
     ])
     const rivals = replicas
       .filter((_, i) => roles[i] !== undefined && roles[i].primary === undefined)
-      .map(({ name }) => rivalWarning(name))
+      .map(({ name }) => importMessages.secondPrimary(name))
     const sentinelCount = sentinels.addresses.length
     return answers.length * 2 >= sentinelCount
       ? rivals
-      : [
-          ...rivals,
-          `Only ${answers.length} of ${sentinelCount} sentinels answer. The others may have replaced ${this.name}.`,
-        ]
+      : [...rivals, importMessages.fewSentinels(answers.length, sentinelCount, this.name)]
   }
 
   /**
@@ -126,8 +127,8 @@ export class LiveSource {
    * @param mistaken gets a warning for each address that leads to another server
    */
   async replicas(
-    missed: (name: string, reason: string) => void,
-    mistaken: (warning: string) => void,
+    missed: (name: string, reason: Message) => void,
+    mistaken: (warning: Message) => void,
   ): Promise<TribNode[]> {
     const found: TribNode[] = []
     const known = new Set([this.name])
@@ -146,13 +147,13 @@ export class LiveSource {
           // One that sentinels name may be a replaced primary that has restarted, and still has clients.
           const isRival = this.place.sentinels !== undefined && (await roleOf(replica)).primary === undefined
           found.pop()!.close()
-          mistaken(isRival ? rivalWarning(name) : strangerWarning(name, this.name))
+          mistaken(isRival ? importMessages.secondPrimary(name) : importMessages.falseReplica(name, this.name))
           continue
         }
         due.push(...(await roleOf(replica)).replicas.map((one) => one.address))
       } catch (error) {
         if (!(error instanceof ConnectFailure)) throw error
-        missed(name, error.message)
+        missed(name, error.text)
       }
     }
     return found
@@ -184,5 +185,5 @@ async function openPrimary(place: SourcePlace, access: SourceAccess): Promise<Pi
     }
     node.close()
   }
-  throw new ConnectFailure('refused', place, 'its primary is a replica, too')
+  throw new ConnectFailure('refused', place, importMessages.chainedReplica)
 }

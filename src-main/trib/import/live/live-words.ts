@@ -1,43 +1,27 @@
 import type { Bytes } from '../../../shared/bytes.ts'
+import type { Message } from '../../../shared/message.ts'
 import { plural } from '../../../shared/plural.ts'
 import { keyText } from '../../transcript/key-text.ts'
 import { durationText } from '../../transcript/lines.ts'
 import { callsIn } from '../../command-calls.ts'
+import { importMessages } from '../../messages/import.ts'
+import { tribMessages } from '../../messages/trib.ts'
 
 /** How many keys are named. */
 const MAX_NAMED = 10
 
 /** Names of keys on one line. */
-export function namesOf(keys: Iterable<Bytes>, total: number): string {
+export function namesOf(keys: Iterable<Bytes>, total: number): Message {
   const named = [...keys].slice(0, MAX_NAMED).map(keyText).join(', ')
-  return total > MAX_NAMED ? `${named} and ${total - MAX_NAMED} more` : named
+  return total > MAX_NAMED ? tribMessages.andMore(named, total - MAX_NAMED) : named
 }
 
-export function takenLines(taken: ReadonlySet<Bytes>): string[] {
-  return [
-    `The cluster has ${plural(taken.size, 'key')} that this import did not bring, or that clients have changed there: ${namesOf(taken, taken.size)}`,
-    'They stay as they are, and there is no switch-over until they are deleted in the cluster. With --replace they are overwritten.',
-  ]
+export function takenLines(taken: ReadonlySet<Bytes>): Message[] {
+  return [importMessages.foreignKeys(taken.size, namesOf(taken, taken.size)), importMessages.foreignKeysStay]
 }
 
-export function stoppedImportWarning(operationId: string): string {
-  return `Operation ${operationId} has left copies of the same server's keys. Those that were deleted there since stay in the cluster.`
-}
-
-export function keptCopiesWarning(source: string, keys: readonly Bytes[]): string {
-  return `${source} no longer has ${plural(keys.length, 'key')} that clients have changed in the cluster, as even PFCOUNT and SORT do. They stay there: ${namesOf(keys, keys.length)}`
-}
-
-export function lostWritesWarning(source: string): string {
-  return `${source} may have lost writes in a restart, a flush or a failover.`
-}
-
-export function unseenSwapWarning(source: string): string {
-  return `This user may not run INFO at ${source}, so the import would not notice SWAPDB there, and could miss keys.`
-}
-
-export function rewriteWarning(source: string): string {
-  return `At the switch-over, ${source} and its replicas rewrite their configuration files (CONFIG REWRITE), so that they refuse writes after a restart, too. That saves their users and passwords there, which then count instead of requirepass, and may make the files readable by all.`
+export function keptCopiesWarning(source: string, keys: readonly Bytes[]): Message {
+  return importMessages.changedCopiesStay(source, keys.length, namesOf(keys, keys.length))
 }
 
 export interface SwitchedEnd {
@@ -137,7 +121,7 @@ const REFUSED = ['move', 'swapdb']
  * @param stats of INFO commandstats
  * @param databases that have keys and are not copied
  */
-export function clusterWarnings(stats: ReadonlyMap<string, string>, databases: readonly number[]): string[] {
+export function clusterWarnings(stats: ReadonlyMap<string, string>, databases: readonly number[]): Message[] {
   const used = (names: readonly string[]): string =>
     names
       .flatMap((name) =>
@@ -148,14 +132,8 @@ export function clusterWarnings(stats: ReadonlyMap<string, string>, databases: r
       .join(', ')
   const [several, refused] = [used(SEVERAL_KEYS), used(REFUSED)]
   return [
-    ...(databases.length === 0
-      ? []
-      : [`Keys of database ${databases.join(', ')} are not copied. An import copies one database, into database 0.`]),
-    ...(several === ''
-      ? []
-      : [
-          `Clients of this server have used ${several}. In a cluster, all keys of one such command must have the same hash tag.`,
-        ]),
-    ...(refused === '' ? [] : [`Clients of this server have used ${refused}, which a cluster refuses.`]),
+    ...(databases.length === 0 ? [] : [importMessages.otherDatabases(databases.join(', '))]),
+    ...(several === '' ? [] : [importMessages.multiKeyCommands(several)]),
+    ...(refused === '' ? [] : [importMessages.refusedCommands(refused)]),
   ]
 }

@@ -1,4 +1,5 @@
 import type { Bytes } from '../../../shared/bytes.ts'
+import { importMessages } from '../../messages/import.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import { TribRefusal } from '../../refusal.ts'
 import { placeCopies, sealsAt, takeBackCopies, whatIsThere, type CopyOutcome } from '../../safe-deletion.ts'
@@ -58,8 +59,5 @@ async function dropAndAsk(
     if (!isAtSource) await placeCopies(owner, [{ key, seal: '', dump: copy.dump, endsAtMs: copy.endsAtMs }])
   }
   if (isAtSource) return outcome
-  throw new TribRefusal('BAD_ARGUMENT', [
-    `[ERR] Key ${keyText(key)} went at ${source.name} with its copy in the cluster, so that address may lead to the cluster itself. The key was put back.`,
-    '      If a client has just deleted it, roll back again.',
-  ])
+  throw new TribRefusal('BAD_ARGUMENT', [importMessages.sourceIsCluster(keyText(key), source.name)])
 }

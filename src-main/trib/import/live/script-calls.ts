@@ -3,6 +3,7 @@ import { callsIn } from '../../command-calls.ts'
 import type { OperationContext } from '../../operation/operation-context.ts'
 import { TribRefusal } from '../../refusal.ts'
 import { serverFacts } from '../../../client/server-facts.ts'
+import { importMessages } from '../../messages/import.ts'
 import type { TribNode } from '../../trib-node.ts'
 import { infoOf } from './info-of.ts'
 
@@ -21,10 +22,7 @@ export async function refuseRunningScripts(source: TribNode): Promise<void> {
   if (count === 0) return
   await delay(QUIET_MS)
   if ((await unstoppedScripts(source)) === count) return
-  throw new TribRefusal('MOVE_FAILED', [
-    `[ERR] Clients run scripts at ${source.name}. Before Redis 7.0 these go on writing after a switch-over, and their writes would not be copied.`,
-    '      Stop these clients, and continue.',
-  ])
+  throw new TribRefusal('MOVE_FAILED', [importMessages.scriptsRun(source.name)])
 }
 
 /** Call it after a switch-over. @throws ConnectFailure */
@@ -32,8 +30,5 @@ export async function doubtScripts(
   source: TribNode,
   { verification }: Pick<OperationContext, 'verification'>,
 ): Promise<void> {
-  if ((await unstoppedScripts(source)) > 0)
-    verification?.doubt(
-      `Clients have run scripts at ${source.name}. Before Redis 7.0 these can still write there, and that is not copied.`,
-    )
+  if ((await unstoppedScripts(source)) > 0) verification?.doubt(importMessages.scriptsRan(source.name))
 }

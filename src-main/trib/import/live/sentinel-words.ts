@@ -1,4 +1,5 @@
 import { replyBytes, replyItems, type RespValue } from '../../../resp/reply-value.ts'
+import { importMessages } from '../../messages/import.ts'
 import { TribRefusal } from '../../refusal.ts'
 import { keyText } from '../../transcript/key-text.ts'
 
@@ -16,16 +17,12 @@ export function watchedNames(masters: RespValue): string[] {
  * @throws TribRefusal that names them all
  */
 export function chooseName(sentinel: string, names: readonly string[], wanted: string | undefined): string {
-  if (names.length === 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Sentinel ${sentinel} watches no primary.`])
+  if (names.length === 0) throw new TribRefusal('BAD_ARGUMENT', [importMessages.watchesNone(sentinel)])
   const listed = names.map(keyText).join(', ')
   if (wanted === undefined && names.length > 1)
-    throw new TribRefusal('BAD_ARGUMENT', [
-      `[ERR] Sentinel ${sentinel} watches several primaries: ${listed}. Choose one with --from-name.`,
-    ])
+    throw new TribRefusal('BAD_ARGUMENT', [importMessages.watchesSeveral(sentinel, listed)])
   const chosen = names.find((name) => name === (wanted ?? names[0]))
   if (chosen === undefined)
-    throw new TribRefusal('BAD_ARGUMENT', [
-      `[ERR] Sentinel ${sentinel} watches no primary named ${keyText(wanted!)}, only: ${listed}.`,
-    ])
+    throw new TribRefusal('BAD_ARGUMENT', [importMessages.watchesOthers(sentinel, keyText(wanted!), listed)])
   return chosen
 }

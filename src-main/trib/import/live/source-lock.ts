@@ -1,4 +1,7 @@
 import { type NodeAddress, formatAddress } from '../../../shared/address.ts'
+import { errorText } from '../../../shared/error.ts'
+import type { Message } from '../../../shared/message.ts'
+import { importMessages } from '../../messages/import.ts'
 import { settingOf } from '../../node-settings.ts'
 import { tryMarking, unmarkConnection } from '../../operation/connection-marks.ts'
 import type { OperationContext } from '../../operation/operation-context.ts'
@@ -88,7 +91,7 @@ export async function inTurn<T>(
   context: Pick<OperationContext, 'operationId' | 'onEvent' | 'signal'>,
   act: () => Promise<T>,
 ): Promise<T> {
-  const lack = `Another live import is switching over at ${node.name}.`
+  const lack = importMessages.otherSwitchOver(node.name)
   await waitFor(
     context,
     async () => ((await tryMarking(node, context.operationId ?? 'import')) ? undefined : lack),
@@ -108,10 +111,10 @@ export async function keepSettings(node: TribNode): Promise<boolean> {
 }
 
 /** Writes the old settings into the file. @returns a warning if that may still have the lock @throws ConnectFailure */
-export async function unlockFile(node: TribNode): Promise<string | undefined> {
+export async function unlockFile(node: TribNode): Promise<Message | undefined> {
   const reply = await node.send(['CONFIG', 'REWRITE'])
   if (reply.type !== 'error' || reply.message.includes('without a config file')) return undefined
-  return `${node.name} has its old settings again, but has not saved them (${reply.message}). If its configuration file has "${MIN_REPLICAS} ${UNREACHABLE_COUNT}", remove that line, or it will refuse writes after a restart.`
+  return importMessages.settingsNotSaved(node.name, reply.message, MIN_REPLICAS, UNREACHABLE_COUNT)
 }
 
 /** By server, in the order in which they were changed. */
@@ -188,12 +191,10 @@ export class HeldWrites {
     const sentAtMs = performance.now()
     const reply = await this.node.send(['CLIENT', 'PAUSE', String(HOLD_MS), 'WRITE']).catch((error: unknown) => ({
       type: 'error' as const,
-      message: error instanceof Error ? error.message : String(error),
+      message: errorText(error),
     }))
     if (reply.type === 'error')
-      this.failure ??= new TribRefusal('COMMAND_FAILED', [
-        `[ERR] ${this.node.name} does not hold its writes. It replied to CLIENT PAUSE: ${reply.message}`,
-      ])
+      this.failure ??= new TribRefusal('COMMAND_FAILED', [importMessages.pauseRefused(this.node.name, reply.message)])
     // Once it was late, it stays so.
     else if (sentAtMs - this.renewedAtMs <= HOLD_MS) this.renewedAtMs = sentAtMs
   }

@@ -1,4 +1,6 @@
 import { sameAddress } from '../../../shared/address.ts'
+import type { Message } from '../../../shared/message.ts'
+import { importMessages } from '../../messages/import.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { TribNode } from '../../trib-node.ts'
 import { readActivity } from '../../verify/activity.ts'
@@ -44,7 +46,7 @@ export interface SwitchOverParts {
 export type SwitchOverEnd =
   | { readonly kind: 'switched'; readonly heldMs: number; readonly isLocked: boolean }
   | { readonly kind: 'too-slow'; readonly heldMs: number }
-  | { readonly kind: 'look-again'; readonly why: string; readonly isReplaced?: boolean }
+  | { readonly kind: 'look-again'; readonly why: Message; readonly isReplaced?: boolean }
 
 /**
  * Holds the writes of the source, copies what has changed last, and then keeps all servers of the deployment from writing, so that a
@@ -62,7 +64,7 @@ async function attempt(parts: SwitchOverParts, limitMs: number): Promise<SwitchO
     (name, reason) =>
       context.onEvent({
         kind: 'warning',
-        text: `${name} can't be reached (${reason}). If it becomes the primary, it takes writes.`,
+        text: importMessages.replicaUnreachable(name, reason),
       }),
     (warning) => context.verification?.doubt(warning),
   )
@@ -85,18 +87,15 @@ async function attempt(parts: SwitchOverParts, limitMs: number): Promise<SwitchO
       await held?.end()
     }
     if (end.kind !== 'switched') return end
-    if (settings === undefined)
-      context.verification?.doubt(
-        `${source.name} cannot be kept from taking writes, so the cluster may lack later ones.`,
-      )
+    if (settings === undefined) context.verification?.doubt(importMessages.cannotLock(source.name))
     else await keepLocked([...settings.keys()], context)
     if (settings !== undefined && wasLocked(settings.get(source.node)!))
       context.onEvent({
         kind: 'warning',
-        text: `Another live import keeps ${source.name} from taking writes. If that one is rolled back, all databases take writes again.`,
+        text: importMessages.lockedByOther(source.name),
       })
     for (const { name } of replicas.filter((replica) => settings?.has(replica) === false))
-      context.verification?.doubt(`${name} refuses CONFIG. If it becomes the primary, it takes writes.`)
+      context.verification?.doubt(importMessages.configRefused(name))
     for (const text of await source.rivalWarnings(replicas)) context.verification?.doubt(text)
     return end
   } finally {
@@ -124,14 +123,14 @@ async function copyLast(
   limitMs: number,
 ): Promise<SwitchOverEnd | undefined> {
   const calls = await countSilentCalls(source.node)
-  if (calls?.swaps !== silentCalls?.swaps) return { kind: 'look-again', why: 'Databases were swapped.' }
+  if (calls?.swaps !== silentCalls?.swaps) return { kind: 'look-again', why: importMessages.databasesSwapped }
   let silent = calls === undefined || calls.streams !== silentCalls?.streams ? [...copier.streams] : []
   for (;;) {
     await source.feed.catchUp()
     // What is taken must be copied, so the time is up before that or not at all.
     if (held.heldMs > limitMs) return { kind: 'too-slow', heldMs: held.heldMs }
     const { keys, isFlushed, isCut } = source.feed.take()
-    if (isFlushed || isCut) return { kind: 'look-again', why: 'A database was emptied.' }
+    if (isFlushed || isCut) return { kind: 'look-again', why: importMessages.databaseEmptied }
     if (keys.size === 0 && silent.length === 0) break
     await copier.copy([...new Set([...keys, ...silent])], { isTold: true })
     silent = []
@@ -146,7 +145,7 @@ async function copyLast(
   const missing = whatIsMissing({ source: inSource, copied: record.lastingCount, cluster: inCluster, volatileHashes })
   if (missing !== undefined) return { kind: 'look-again', why: missing }
   // Keys that expire are not counted, so the numbers don't show that one of them was left out.
-  if (copier.taken.size > 0) return { kind: 'look-again', why: 'The cluster has keys of its own in the way.' }
+  if (copier.taken.size > 0) return { kind: 'look-again', why: importMessages.keysInTheWay }
   return held.heldMs > limitMs ? { kind: 'too-slow', heldMs: held.heldMs } : undefined
 }
 
@@ -165,9 +164,8 @@ async function lockAll(lock: (() => Promise<void>) | undefined, held: HeldWrites
 
 /** A failover on either side may have lost something at the last moment. */
 async function whatHasMoved({ source, cluster }: SwitchOverParts): Promise<SwitchOverEnd | undefined> {
-  if (await source.isReplaced())
-    return { kind: 'look-again', why: 'The sentinels have chosen another primary.', isReplaced: true }
-  return (await cluster.hasChanged()) ? { kind: 'look-again', why: 'Other nodes serve the cluster now.' } : undefined
+  if (await source.isReplaced()) return { kind: 'look-again', why: importMessages.primaryChanged, isReplaced: true }
+  return (await cluster.hasChanged()) ? { kind: 'look-again', why: importMessages.clusterChanged } : undefined
 }
 
 /** Gives the settings back that were changed. Those of a server that is gone, or whose lock another import needs, stay in the record for later. */
@@ -192,6 +190,6 @@ async function keepLocked(servers: readonly TribNode[], { onEvent }: StepContext
   if (forgetting.length > 0)
     onEvent({
       kind: 'warning',
-      text: `After a restart, ${forgetting.join(', ')} would take writes again: no configuration file can be written there (CONFIG REWRITE).`,
+      text: importMessages.lockNotSaved(forgetting.join(', ')),
     })
 }

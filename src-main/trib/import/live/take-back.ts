@@ -11,7 +11,7 @@ import type { SourceAccess } from './find-source.ts'
 import { LiveCopier } from './live-copier.ts'
 import { LiveLibraries } from './live-libraries.ts'
 import { LiveSource } from './live-source.ts'
-import { plural } from '../../../shared/plural.ts'
+import { importMessages } from '../../messages/import.ts'
 import { namesOf } from './live-words.ts'
 import { refuseSameData } from './same-data.ts'
 import { isLocked } from './source-lock.ts'
@@ -103,16 +103,13 @@ export class TakeBack {
     leftCount: number,
   ): Promise<void> {
     const { onEvent, verification } = this.context
-    if (await isLocked(node))
-      verification?.doubt(
-        `${source} still refuses writes, since another live import has switched over. Roll that one back, too. ${backCount} copies were deleted in the cluster.`,
-      )
-    else onEvent({ kind: 'ok', text: `${source} takes writes again. ${backCount} copies were deleted in the cluster.` })
+    if (await isLocked(node)) verification?.doubt(importMessages.takenBackButLocked(source, backCount))
+    else onEvent({ kind: 'ok', text: importMessages.takenBack(source, backCount) })
     if (leftCount === 0) return
-    const changed = stayed.length === 0 ? '' : ` Copied before, and changed since: ${namesOf(stayed, stayed.length)}`
+    const changed = stayed.length === 0 ? '' : importMessages.changedSinceCopy(namesOf(stayed, stayed.length))
     onEvent({
       kind: 'warning',
-      text: `The cluster keeps ${plural(leftCount, 'key')}. What clients wrote there does not come back to ${source}.${changed}`,
+      text: importMessages.clusterKeeps(leftCount, source, changed),
     })
   }
 }

@@ -9,6 +9,9 @@ import { refuseWithoutDisk } from '../../preflight/takes-writes.ts'
 import { TribRefusal } from '../../refusal.ts'
 import { ReplicaWatch } from '../../replica-watch.ts'
 import { SAFE_RANGE_COUNT, serverFacts } from '../../../client/server-facts.ts'
+import type { Message } from '../../../shared/message.ts'
+import { moveMessages } from '../../messages/move.ts'
+import { tribMessages } from '../../messages/trib.ts'
 import { reachable, unlessGone } from '../../verify/holders.ts'
 import { countKeys } from '../slot-commands.ts'
 import { stoppedAtSafePoint } from '../stopping.ts'
@@ -37,7 +40,7 @@ const SAY_EVERY_MS = 3000
 const PAUSE_ENDING_MS = 1000
 
 /** What became of a move: all slots moved, or the server refused the rest, in its own words. */
-export type AtomicOutcome = 'moved' | { readonly refusal: Bytes }
+export type AtomicOutcome = 'moved' | { readonly refusal: Message }
 
 interface Job {
   readonly slots: readonly number[]
@@ -134,7 +137,7 @@ export class AtomicMover {
    * @returns undefined after success, else why the servers could not do it: they lack each other's password (`primaryauth`), or something
    * failed. Nothing has moved then, and the slots can still go key by key.
    */
-  private async migrate(job: Job): Promise<Bytes | undefined> {
+  private async migrate(job: Job): Promise<Message | undefined> {
     for (;;) {
       const obstacle =
         this.dialect === 'redis'
@@ -160,9 +163,9 @@ export class AtomicMover {
       await cancelDeadExports(source, target, job.slots)
       if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()
       if (unsafe !== undefined && this.forbids(unsafe))
-        return `clients send ${unsafe.command} to ${source.name}, which an atomic migration may drop`
+        return moveMessages.commandMayBeDropped(unsafe.command, source.name)
       if (hasFailedOver || wasDisplaced(report)) continue
-      return `${source.name} to ${target.name} ${report.outcome === 'failed' ? 'failed' : 'was cancelled'}${report.message === '' ? '' : `: ${report.message}`}`
+      return moveMessages.migrationEnded(source.name, target.name, report.outcome === 'failed', report.message)
     }
   }
 
@@ -175,14 +178,12 @@ export class AtomicMover {
   private async refuseLostWrites(report: MigrationReport): Promise<void> {
     if ((await unlessGone(() => this.server.hasResumedWrites(this.ends, report))) !== true) return
     const { source, target } = this.ends
-    throw this.lostWrites(
-      `${target.name} took too long to take over slots ${rangesText(report.ranges)}, and ${source.name} accepted writes to them again. Those writes may be lost.`,
-    )
+    throw this.lostWrites(moveMessages.takeOverTooSlow(target.name, rangesText(report.ranges), source.name))
   }
 
-  private lostWrites(text: string): TribRefusal {
+  private lostWrites(text: Message): TribRefusal {
     this.context.verification?.doubtForGood(text)
-    return new TribRefusal('MOVE_FAILED', [`[ERR] ${text}`])
+    return new TribRefusal('MOVE_FAILED', [tribMessages.error(text)])
   }
 
   /** Goes on with the replica that has taken the source's place, and waits for one if the source is lost. @returns false if none has */
@@ -247,9 +248,7 @@ export async function followMigration(
     const askedAt = performance.now()
     const report = (await server.reports(ends)).find((one) => one.name === name) ?? (await forgottenSuccess(ends, said))
     if (report === undefined)
-      throw new TribRefusal('MOVE_FAILED', [
-        `[ERR] The migration ${name} from ${source.name} to ${target.name} is no longer known to the server. Was it restarted?`,
-      ])
+      throw new TribRefusal('MOVE_FAILED', [moveMessages.migrationUnknown(name, source.name, target.name)])
     if (report.state !== said?.state || report.retries !== said.retries) {
       said = report
       saidAt = performance.now()

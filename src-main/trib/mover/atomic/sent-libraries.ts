@@ -1,4 +1,6 @@
+import type { Message } from '../../../shared/message.ts'
 import { librariesIfListed, notIn } from '../../function-libraries.ts'
+import { moveMessages } from '../../messages/move.ts'
 import type { TribNode } from '../../trib-node.ts'
 import type { MoveSettings } from '../move-settings.ts'
 
@@ -12,14 +14,13 @@ export async function librariesObstacle(
   source: TribNode,
   target: TribNode,
   { migration }: Pick<MoveSettings, 'migration'>,
-): Promise<string | undefined> {
+): Promise<Message | undefined> {
   const [own, there] = await Promise.all([librariesIfListed(source), librariesIfListed(target)])
-  if (own === undefined || there === undefined)
-    return 'This user may not list function libraries, and an atomic migration may replace some.'
+  if (own === undefined || there === undefined) return moveMessages.librariesMayBeReplaced
   const sentCount = migration === 'atomic' ? notIn(own, there).length : own.size
   return sentCount === 0 ? undefined : replacedLibrariesText(source, target)
 }
 
-export function replacedLibrariesText(source: TribNode, target: TribNode): string {
-  return `An atomic migration loads the function libraries of ${source.name} at ${target.name}, in place of any code that is deployed there meanwhile.`
+export function replacedLibrariesText(source: TribNode, target: TribNode): Message {
+  return moveMessages.loadsLibraries(source.name, target.name)
 }

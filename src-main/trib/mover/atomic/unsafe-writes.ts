@@ -1,8 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { asciiUpper } from '../../../shared/ascii.ts'
 import { replyBytes, replyItems, type RespValue } from '../../../resp/reply-value.ts'
+import type { Message } from '../../../shared/message.ts'
 import { callsIn, commandStatsOf, successfulCallsIn } from '../../command-calls.ts'
 import { infoOf } from '../../import/live/info-of.ts'
+import { moveMessages } from '../../messages/move.ts'
 import type { TribNode } from '../../trib-node.ts'
 import { VOLATILE_HASHES } from '../../verify/activity.ts'
 import { unlessGone } from '../../verify/holders.ts'
@@ -88,8 +90,8 @@ export class UnsafeWrites {
   }
 }
 
-export function lostWritesText(source: TribNode, { command, isDropped }: UnsafeWrite): string {
-  return `Clients sent ${command} to ${source.name} while its slots moved, and it ${isDropped ? 'does' : 'may'} not pass that command on. Those writes may be lost.`
+export function lostWritesText(source: TribNode, { command, isDropped }: UnsafeWrite): Message {
+  return moveMessages.writesNotPassedOn(command, source.name, isDropped)
 }
 
 /** @param info of COMMAND INFO */

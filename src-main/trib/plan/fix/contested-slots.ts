@@ -1,4 +1,5 @@
 import { type SlotRange, rangesOf, slotsOf } from '../../../shared/slots.ts'
+import { repairMessages } from '../../messages/repair.ts'
 import type { SetOwnerStep, Step, TellOwnerStep } from '../step.ts'
 import { gatherSteps, mostKeys, tellAllSteps } from './single-owner.ts'
 import type { Repair, SlotFact } from './slot-fact.ts'
@@ -35,8 +36,8 @@ export function planRivalClaims(factsBySlot: ReadonlyMap<number, readonly SlotFa
       `>>> Fixing multiple owners for slot ${slot}...`,
       `>>> Setting slot ${slot} owner: ${owner.name}`,
     ]),
-    why: `${[...names].join(' and ')} say of the same ${slots.length} slot(s) that they serve them. Whoever has most keys of a slot keeps it.`,
-    risk: "None for the keys: they stay where they are, and those that are not at their slot's owner are moved to it next.",
+    why: repairMessages.contested([...names].join(' and '), slots.length),
+    risk: repairMessages.keysStay,
     steps: [
       ...joined(drops),
       ...joined(claims),
@@ -54,8 +55,6 @@ function joined<S extends TellOwnerStep | SetOwnerStep>(steps: readonly S[]): S[
   }))
 }
 
-export const STRAY_RISK = 'A key that is at both with different values stops the repair; both are kept.'
-
 /** For keys at a node that doesn't serve their slot, where no client finds them: moves them to the slot's owner. */
 export function planStray(slot: number, facts: readonly SlotFact[]): Repair {
   const owner = facts.find(({ owns }) => owns)!
@@ -72,8 +71,13 @@ export function planStray(slot: number, facts: readonly SlotFact[]): Repair {
     lines: [
       `>>> Moving ${strangers.reduce((sum, { keyCount }) => sum + keyCount, 0)} stray key(s) of slot ${slot} to its owner ${owner.name}`,
     ],
-    why: `Slot ${slot} belongs to ${owner.name}, but ${strangers.map(({ name }) => name).join(' and ')} ${strangers.length > 1 ? 'have' : 'has'} keys of it that no client can reach.`,
-    risk: STRAY_RISK,
+    why: repairMessages.unreachableKeys(
+      slot,
+      owner.name,
+      strangers.map(({ name }) => name).join(' and '),
+      strangers.length,
+    ),
+    risk: repairMessages.stopsAtStrayDifference,
     steps: [...opens, ...gatherSteps(slot, owner.nodeId, strangers)],
   }
 }
@@ -99,8 +103,8 @@ export function planBelief({ nodeId, name, ownerId, ownerName, slots, isReplica 
   return {
     slots,
     lines: [`>>> Telling ${name} that ${ownerName} serves ${slots.length} slot(s)`],
-    why: `${name} does not know that ${ownerName} serves ${slots.length} slot(s) and sends clients elsewhere.`,
-    risk: 'None: only what a node believes is changed.',
+    why: repairMessages.ownerUnknown(name, ownerName, slots.length),
+    risk: repairMessages.onlyViewChanges,
     steps: [...tell, { do: 'set-owner', nodeId: ownerId, ranges }],
   }
 }

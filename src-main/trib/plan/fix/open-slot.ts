@@ -1,10 +1,8 @@
+import type { Message } from '../../../shared/message.ts'
+import { repairMessages } from '../../messages/repair.ts'
 import type { Step } from '../step.ts'
 import { gatherSteps, mostKeys, singleOwnerSteps, tellAllSteps } from './single-owner.ts'
 import type { Repair, SlotFact } from './slot-fact.ts'
-
-const SAFE =
-  'None: keys are moved one batch at a time, and one that is at both nodes with different values stops the repair.'
-const NOTHING_MOVES = 'None: nothing is moved.'
 
 /**
  * Plans what to do about a slot left migrating or importing. Covers the cases of clusterManagerFixOpenSlot, and those that it gives up on.
@@ -81,8 +79,8 @@ function settle(
   return {
     slots: [slot],
     lines: [`>>> Case 4: Closing slot ${slot} on ${source.name}`],
-    why: `Slot ${slot} is on its way from ${source.name}, but no node takes it in: a reshard that was interrupted at its beginning. It stays where it is.`,
-    risk: NOTHING_MOVES,
+    why: repairMessages.nobodyImports(slot, source.name),
+    risk: repairMessages.nothingMoves,
     steps: [...steps, { do: 'close-slot', slot, nodeId: source.nodeId }],
   }
 }
@@ -101,8 +99,8 @@ function onward(
   return {
     slots: [slot],
     lines: [`>>> ${where}`],
-    why: `Slot ${slot} is on its way from ${source.name} to ${target.name}: a reshard that was interrupted. It is finished.`,
-    risk: SAFE,
+    why: repairMessages.interruptedMove(slot, source.name, target.name),
+    risk: repairMessages.movesInBatches,
     steps: [
       ...before,
       { do: 'move-slots', sourceId: source.nodeId, targetId: target.nodeId, ranges: [[slot, slot]] },
@@ -118,8 +116,8 @@ function oneOfSeveral(slot: number, source: SlotFact, importing: readonly SlotFa
   return {
     slots: [slot],
     lines: [`>>> Case 3: Closing slot ${slot} on both migrating and importing nodes.`],
-    why: `Slot ${slot} is open at ${source.name} and at ${importing.map(({ name }) => name).join(', ')}, but none of them is whom it was to go to, and none has a key. It stays where it is.`,
-    risk: NOTHING_MOVES,
+    why: repairMessages.mismatchedEnds(slot, source.name, importing.map(({ name }) => name).join(', ')),
+    risk: repairMessages.nothingMoves,
     steps: [...before, ...[source, ...importing].map(({ nodeId }): Step => ({ do: 'close-slot', slot, nodeId }))],
   }
 }
@@ -140,8 +138,12 @@ function toOwner(
   return {
     slots: [slot],
     lines: [`>>> Case 2: Moving all the ${slot} slot keys to its owner ${owner.name}`],
-    why: `Slot ${slot} belongs to ${owner.name}${importers.length === 0 ? ', which should not have it open.' : rivalsText(importers)}`,
-    risk: importers.length === 0 ? NOTHING_MOVES : SAFE,
+    why: repairMessages.belongsTo(
+      slot,
+      owner.name,
+      importers.length === 0 ? repairMessages.openAtOwner : rivalsText(importers),
+    ),
+    risk: importers.length === 0 ? repairMessages.nothingMoves : repairMessages.movesInBatches,
     steps: [
       ...before,
       ...ownState,
@@ -161,16 +163,16 @@ function closedOnly(
   return {
     slots: [slot],
     lines: stale.map(({ name }) => `>>> Case 4: Closing slot ${slot} on ${name}`),
-    why: `Slot ${slot} belongs to ${owner.name}; no other node has keys of it. What is open elsewhere is closed.`,
-    risk: NOTHING_MOVES,
+    why: repairMessages.onlyOwnerHasKeys(slot, owner.name),
+    risk: repairMessages.nothingMoves,
     steps: [...steps, ...tellAllSteps(slot, owner.nodeId, facts)],
   }
 }
 
-function rivalsText(importers: readonly SlotFact[]): string {
+function rivalsText(importers: readonly SlotFact[]): Message {
   const names = importers.map(({ name }) => name).join(' and ')
   const hasKeys = importers.some(({ keyCount }) => keyCount > 0)
-  return `, and ${names} should not have it open${hasKeys ? " or hold keys of it. Keys there are out of clients' reach until they are brought to the owner" : ''}.`
+  return repairMessages.openAtOthers(names, hasKeys)
 }
 
 function strangerLines(slot: number, facts: readonly SlotFact[]): string[] {

@@ -1,3 +1,4 @@
+import type { Message } from '../../../shared/message.ts'
 import type { Step } from '../step.ts'
 
 /** What one primary says about one slot. */
@@ -16,7 +17,7 @@ export interface Repair {
   readonly slots: readonly number[]
   /** In redis-cli's own words, if it has any for this. */
   readonly lines: readonly string[]
-  readonly why: string
-  readonly risk: string
+  readonly why: Message
+  readonly risk: Message
   readonly steps: readonly Step[]
 }

@@ -1,4 +1,5 @@
 import { rangesOf } from '../../../shared/slots.ts'
+import { repairMessages } from '../../messages/repair.ts'
 import type { Step } from '../step.ts'
 import { gatherSteps, mostKeys, singleOwnerSteps } from './single-owner.ts'
 import type { Repair, SlotFact } from './slot-fact.ts'
@@ -55,12 +56,8 @@ function takeRepair({ nodeId, name }: SlotFact, slots: readonly number[], isEmpt
   return {
     slots,
     lines: slots.map((slot) => `>>> Covering slot ${slot} with ${name}`),
-    why: isEmpty
-      ? `Nobody serves ${slots.length} slot(s), and nobody has keys of them. ${name} takes them.`
-      : `Nobody serves ${slots.length} slot(s), but ${name} has their keys and takes them.`,
-    risk: isEmpty
-      ? 'If a lost node held keys of them, they are not in the cluster any more.'
-      : 'None for the keys that are there.',
+    why: isEmpty ? repairMessages.coverEmpty(slots.length, name) : repairMessages.coverWithKeys(slots.length, name),
+    risk: isEmpty ? repairMessages.lostKeysStayLost : repairMessages.presentKeysSafe,
     steps: [{ do: 'set-owner', nodeId, ranges: rangesOf([...slots].sort((a, b) => a - b)) }],
   }
 }
@@ -72,8 +69,8 @@ function gatherRepair(slot: number, holders: readonly SlotFact[]): Repair {
   return {
     slots: [slot],
     lines: [`>>> Covering slot ${slot} moving keys to ${owner.name}`],
-    why: `Nobody serves slot ${slot}, and ${holders.map(({ name }) => name).join(', ')} have keys of it. ${owner.name} has most of them and gets the others'.`,
-    risk: 'A key that is at two nodes with different values stops the repair; both are kept.',
+    why: repairMessages.coverByMostKeys(slot, holders.map(({ name }) => name).join(', '), owner.name),
+    risk: repairMessages.stopsAtDifference,
     steps,
   }
 }

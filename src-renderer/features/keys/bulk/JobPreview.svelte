@@ -59,12 +59,12 @@
   {#if order.kind !== 'import' && preview?.isOver === false}<p class="hint">{text.needNotWait}</p>{/if}
   <div role="status" class="troubles" data-testid="bulk-file-troubles">
     {#if file?.refusal !== undefined}
-      <p class="problem">{i18n.messages.told(file.refusal)}</p>
+      <p class="problem">{i18n.messages.render(file.refusal)}</p>
     {:else if file !== undefined}
-      {#if file.flaw !== undefined}<p class="problem">{i18n.messages.told(file.flaw)}</p>{/if}
+      {#if file.flaw !== undefined}<p class="problem">{i18n.messages.render(file.flaw)}</p>{/if}
       {#if file.badCount > 0}<p class="problem">{text.badLines(formatCount(file.badCount))}</p>{/if}
       {#each file.firstBad as { line, reason }, at (at)}<p class="hint">
-          {text.line(formatCount(line))} · {i18n.messages.told(reason)}
+          {text.line(formatCount(line))} · {i18n.messages.render(reason)}
         </p>{/each}
       {#if file.remarks.length > 0}<RemarkList remarks={file.remarks} testId="bulk-file-remarks" />{/if}
     {/if}

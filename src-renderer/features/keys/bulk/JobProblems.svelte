@@ -48,7 +48,7 @@
               {#if node !== undefined}<NodeTag {node} />{/if}
             </td>
             <td class:bad={outcome !== 'skipped'}>{text.outcomes[outcome]}</td>
-            <td>{i18n.messages.told(reason)}</td>
+            <td>{i18n.messages.render(reason)}</td>
           </tr>
         {/each}
       </tbody>

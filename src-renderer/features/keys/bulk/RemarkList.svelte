@@ -11,8 +11,8 @@
   {#each remarks as { text, node, detail, keys = [], isGap }, at (at)}
     <li class:gap={isGap}>
       {#if node !== undefined}<NodeTag {node} /> ·{/if}
-      {i18n.messages.told(text)}
-      {#if detail !== undefined}<span class="detail">{i18n.messages.told(detail)}</span>{/if}
+      {i18n.messages.render(text)}
+      {#if detail !== undefined}<span class="detail">{i18n.messages.render(detail)}</span>{/if}
       {#if keys.length > 0}<span class="detail keys">
           {#each keys as key (key)}<code class="truncate" title={key}><bdi>{key}</bdi></code>{/each}
         </span>{/if}

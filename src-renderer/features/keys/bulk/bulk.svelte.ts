@@ -3,6 +3,7 @@ import type { BulkOrder, BulkPreview, JobReport, NodeMemory, Problem } from '../
 import type { ErrorCode, Result } from '../../../../src-main/contract/errors.ts'
 import type { KeyFilter } from '../../../../src-main/contract/model.ts'
 import { formatCount } from '../../../../src-main/shared/format.ts'
+import type { Message } from '../../../../src-main/shared/message.ts'
 import type { KeyspaceAddress } from '../../connect/connections.svelte.ts'
 import type { FeatureContext } from '../../../app/feature-context.ts'
 
@@ -28,7 +29,7 @@ export class Bulk {
   preview = $state.raw<BulkPreview | undefined>(undefined)
   /** From 0 to 1, while a file is being sent. */
   sentShare = $state<number | undefined>(undefined)
-  failure = $state.raw<{ readonly code: ErrorCode; readonly message: string } | undefined>(undefined)
+  failure = $state.raw<{ readonly code: ErrorCode; readonly message: Message } | undefined>(undefined)
   isStarting = $state(false)
   /** A job has ended that may have changed keys. Whoever lists keys sets it back. */
   hasChangedKeys = $state(false)

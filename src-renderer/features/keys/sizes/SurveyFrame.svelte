@@ -122,7 +122,7 @@
             <NodeTag {node} />
             {missedCount > 0 ? text.missed(formatCount(missedCount)) : ''}
             {unsizedCount > 0 ? text.unsized(formatCount(unsizedCount)) : ''}
-            <span class="faint">{i18n.messages.told(failure ?? '')}</span>
+            <span class="faint">{i18n.messages.render(failure ?? '')}</span>
           </p>
         {/each}
         {#if troubled.length > MAX_TROUBLES}<p class="warn">{text.moreNodes(troubled.length - MAX_TROUBLES)}</p>{/if}

@@ -127,7 +127,7 @@
       </button>{/if}
   </div>
   {#if opened.problem}<p class="value-note" role="status" data-testid="value-problem">
-      {words.notDecoded(i18n.messages.told(opened.problem))}
+      {words.notDecoded(i18n.messages.render(opened.problem))}
     </p>{/if}
   {#key opened.part}<LongText text={opened.text} label={words.value} isWrapped={opened.formats[0] !== 'hex'} />{/key}
   {#if opened.partCount > 1}

@@ -1,11 +1,12 @@
 import type { ErrorCode, Result } from '../../../../src-main/contract/errors.ts'
 import type { Edit, KeyHead } from '../../../../src-main/contract/values.ts'
+import type { Message } from '../../../../src-main/shared/message.ts'
 import type { Draft, EditResult, KeyAddress, Values } from './values.svelte.ts'
 
 /** The answer to the latest of several calls. */
 export class Latest<T> {
   value = $state.raw<T>()
-  failure = $state.raw<{ readonly code: ErrorCode; readonly message: string }>()
+  failure = $state.raw<{ readonly code: ErrorCode; readonly message: Message }>()
   isLoading = $state(false)
   #turn = 0
 

@@ -1,6 +1,7 @@
 import { SvelteMap } from 'svelte/reactivity'
 import { createContext } from 'svelte'
 import type { Edit, EditOutcome, Place, TypedValue } from '../../../../src-main/contract/values.ts'
+import type { Message } from '../../../../src-main/shared/message.ts'
 import { type KeyspaceAddress, keyspaceId } from '../../connect/connections.svelte.ts'
 import type { FeatureContext } from '../../../app/feature-context.ts'
 import { ValueDownload } from './value-download.svelte.ts'
@@ -18,7 +19,7 @@ export interface Draft {
   readonly text: string
 }
 
-export type EditResult = { readonly outcome: EditOutcome } | { readonly outcome: 'refused'; readonly message: string }
+export type EditResult = { readonly outcome: EditOutcome } | { readonly outcome: 'refused'; readonly message: Message }
 
 /** What outlasts the panel of one key: drafts, and a file that is being saved. */
 export class Values {
@@ -53,7 +54,7 @@ export class Values {
   problemOf(result: EditResult | undefined): string | undefined {
     const { messages } = this.around.language
     if (result === undefined || result.outcome === 'done') return undefined
-    return result.outcome === 'refused' ? messages.told(result.message) : messages.values.outcomes[result.outcome]
+    return result.outcome === 'refused' ? messages.render(result.message) : messages.values.outcomes[result.outcome]
   }
 }
 

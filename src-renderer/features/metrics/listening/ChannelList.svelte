@@ -68,7 +68,7 @@
   {#if active !== undefined}
     {#each active.failures.slice(0, MAX_NODES) as { node, reason }, at (at)}<p class="hint warn">
         <NodeTag {node} />
-        {i18n.messages.told(reason)}
+        {i18n.messages.render(reason)}
       </p>{/each}
     {#if active.failures.length > MAX_NODES}<p class="hint warn">
         {i18n.messages.sizes.moreNodes(active.failures.length - MAX_NODES)}

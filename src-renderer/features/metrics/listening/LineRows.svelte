@@ -48,7 +48,7 @@
       ? text.back(formatDuration(row.lastedMs ?? 0))
       : row.kind === 'moved'
         ? text.moved
-        : text.lost(i18n.messages.told(row.reason ?? ''))
+        : text.lost(i18n.messages.render(row.reason ?? ''))
   }
 
   function choose(row: FeedRow) {

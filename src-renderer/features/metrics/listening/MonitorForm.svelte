@@ -127,7 +127,7 @@
         {/if}
         {#if status !== undefined && status.state !== 'listening' && status.state !== 'ended'}<p class="hint warn">
             {text.states[status.state]}
-            {i18n.messages.told(status.reason ?? '')}
+            {i18n.messages.render(status.reason ?? '')}
           </p>{/if}
       </li>
     {/each}

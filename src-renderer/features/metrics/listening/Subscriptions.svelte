@@ -80,7 +80,7 @@
         </div>
         {#if each.state !== 'listening'}<p class="hint warn">
             {text[each.state]}
-            {i18n.messages.told(each.reason ?? '')}
+            {i18n.messages.render(each.reason ?? '')}
           </p>{/if}
         {#if isCluster && each.name.startsWith('__key')}<p class="hint warn">{text.ownEvents}</p>{/if}
       </li>

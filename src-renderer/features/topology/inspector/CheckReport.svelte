@@ -46,7 +46,7 @@
   {:else if report.findings.length > 0}
     <strong>{words.findings(report.findings.length)}</strong>
     <ul>
-      {#each report.findings as finding, index (index)}<li>{i18n.messages.told(finding.sentence)}</li>{/each}
+      {#each report.findings as finding, index (index)}<li>{i18n.messages.render(finding.sentence)}</li>{/each}
     </ul>
   {/if}
   {#if report.astray.length > 0}

@@ -5,7 +5,6 @@
   import Icon from '../../../ui/Icon.svelte'
   import ShardBadge from '../../../ui/ShardBadge.svelte'
   import Term from '../../../ui/Term.svelte'
-  import { troubleText } from '../trouble-words.ts'
   import { serverLook } from '../node-health.ts'
   import { formatBytes, formatCount } from '../../../../src-main/shared/format.ts'
   import { cliCommand } from '../../../ui/shell-command.ts'
@@ -36,7 +35,7 @@
   const health = $derived(
     [
       ...(node.health === 'ok' && node.reason !== undefined ? [] : [words.health[node.health]]),
-      ...(node.reason === undefined ? [] : [troubleText(node, app.messages)]),
+      ...(node.reason === undefined ? [] : [app.messages.render(node.reason ?? '')]),
     ].join(app.messages.app.colon),
   )
 
@@ -115,7 +114,7 @@
     <HealthMark {...look} />{#if isCluster && (node.health === 'pfail' || node.health === 'fail')}<span>
         <Term term={node.health} text={words.health[node.health]} />{node.reason === undefined
           ? ''
-          : app.messages.app.colon + troubleText(node, app.messages)}
+          : app.messages.app.colon + app.messages.render(node.reason ?? '')}
       </span>{:else}{health}{/if}
   </p>
   <ActionButton subject={{ nodeId: node.nodeId }} name={displayAddress(node)} />

@@ -3,7 +3,6 @@
   import HealthMark from '../../../ui/HealthMark.svelte'
   import Term from '../../../ui/Term.svelte'
   import DataTable from '../../../ui/DataTable.svelte'
-  import { troubleText } from '../trouble-words.ts'
   import { opinionLook } from './sentinel-look.ts'
   import { displayAddress } from '../../../../src-main/shared/address.ts'
   import { getApp } from '../../../app/app-state.svelte.ts'
@@ -47,7 +46,7 @@
             </button>
           </th>
           {#if opinion === undefined}
-            <td colspan="4" class="silent" title={troubleText(sentinel, app.messages)}>
+            <td colspan="4" class="silent" title={app.messages.render(sentinel.reason ?? '')}>
               <span class="state"><HealthMark tone={look.tone} shape={look.shape} />{text.noAnswer}</span>
             </td>
           {:else}

@@ -3,7 +3,6 @@
   import HealthMark from '../../../ui/HealthMark.svelte'
   import { opensMenu } from '../../../ui/opens-menu.ts'
   import { linkText, nextText } from '../../../ui/link-words.ts'
-  import { troubleText } from '../trouble-words.ts'
   import { serverLook } from '../node-health.ts'
   import { formatCount } from '../../../../src-main/shared/format.ts'
   import type { TreeCard } from './replication-tree.ts'
@@ -67,7 +66,7 @@
   class:changed={change !== undefined}
   class:asked={isAsked}
   aria-pressed={app.selection.isNode(node.nodeId) || app.selection.hasPort(node.port)}
-  title={node.reason === undefined ? app.messages.replication.offsetHint : troubleText(node, app.messages)}
+  title={node.reason === undefined ? app.messages.replication.offsetHint : app.messages.render(node.reason ?? '')}
   data-testid="node-{node.port}"
   data-port={node.port}
   data-role={node.role}

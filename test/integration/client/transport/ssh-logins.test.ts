@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { testConnection } from '../../../../src-main/profiles/connection-test.ts'
 import { pathOfProfile } from '../../../../src-main/profiles/profile-path.ts'
 import type { ConnectionSecrets, TunnelProfile } from '../../../../src-main/profiles/profile.ts'
+import { inEnglish } from '../../../tools/support/in-english.ts'
 import { isMissing } from '../../../tools/support/program.ts'
 import { startNodes, stopNodes, type TestNode } from '../../../tools/support/redis-nodes.ts'
 import { SSH_AGENT, startSshAgent, type SshAgent } from '../../../tools/support/ssh-agent.ts'
@@ -24,7 +25,7 @@ async function login(
   const path = pathOfProfile(profile, secrets)
   const { seeds } = await testConnection({ seeds: profile.seeds, credentials: undefined, path })
   path.close()
-  return seeds[0]?.failure?.message ?? 'reached'
+  return inEnglish(seeds[0]?.failure?.message) ?? 'reached'
 }
 
 let nodes: TestNode[] = []

@@ -10,6 +10,7 @@ import type { ScanSpeed } from '../../../../src-main/contract/model.ts'
 import { type RunningSandbox, type SandboxOptions, startSandbox } from '../../../../src-main/library.ts'
 import { createServices, type Services } from '../../../../src-main/services/index.ts'
 import { startWebShell, type WebShell } from '../../../../src-main/web/web-shell.ts'
+import { inEnglish } from '../../../tools/support/in-english.ts'
 import { BridgePage } from '../../services/bridge-page.ts'
 import { startNodes, stopNodes, type TestNode } from '../../../tools/support/redis-nodes.ts'
 import { serverProgram, type ServerKind } from '../../../tools/support/server-kinds.ts'
@@ -183,7 +184,7 @@ export class BulkLab {
 
 /** The verdict, and then the remarks. */
 export function verdictOf({ state, remarks }: JobReport): string[] {
-  return [state, ...remarks.map(({ text }) => text)]
+  return [state, ...inEnglish(remarks.map(({ text }) => text))]
 }
 
 /** Writes keys that a node serves. @returns their names */

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Redis } from 'ioredis'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { inEnglish } from '../../../tools/support/in-english.ts'
 import { startNode, startNodes } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
@@ -60,7 +61,7 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'the checks of bulk wor
         expect([job.state, job.total.done]).toEqual(['incomplete', 600])
         const evictedCount = (await figureOf(redis.client, 'evicted_keys')) - before
         const toldCount = Number(
-          /evicted during the job.*: ([\d,]+)\.$/.exec(job.remarks[0]!.text)![1]!.replace(',', ''),
+          /evicted during the job.*: ([\d,]+)\.$/.exec(inEnglish(job.remarks[0]!.text))![1]!.replace(',', ''),
         )
         // Our own questions may evict a few more.
         expect([toldCount <= evictedCount, toldCount > evictedCount / 2]).toEqual([true, true])

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { keySlot } from '../../../../src-main/shared/key-slot.ts'
+import { type Message, english } from '../../../../src-main/shared/message.ts'
 import { keyFilesIn } from '../../../../src-main/trib/backup/backup-folder.ts'
 import { readKeyFile } from '../../../../src-main/trib/backup/key-files.ts'
 import { backup } from '../../../../src-main/trib/subcommands/backup.ts'
@@ -37,8 +38,8 @@ async function lab() {
       'value',
     )
     let acting: Promise<unknown> | undefined
-    const onEvent = (event: { kind: string; text?: string }): void =>
-      void (acting ??= event.text?.includes(`${cluster.address(1)} -> Saving`) === true ? act() : undefined)
+    const onEvent = (event: { kind: string; text?: Message }): void =>
+      void (acting ??= english(event.text ?? '').includes(`${cluster.address(1)} -> Saving`) ? act() : undefined)
     return backup({
       seed: { host: '127.0.0.1', port: first.port },
       folder,

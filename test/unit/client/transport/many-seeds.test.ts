@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { firstToAnswer } from '../../../../src-main/client/transport/seeds.ts'
 import { ConnectFailure, type ConnectFailureReason } from '../../../../src-main/client/connect-failure.ts'
 import type { NodeAddress } from '../../../../src-main/shared/address.ts'
+import { english } from '../../../../src-main/shared/message.ts'
 
 const at = (port: number): NodeAddress => ({ host: 'redis', port })
 const failing =
@@ -22,7 +23,7 @@ describe('several addresses of a cluster that all fail', () => {
   it('are not all named where they are many', async () => {
     const detail = async (count: number): Promise<string> =>
       firstToAnswer(all(count), failing(new Array<ConnectFailureReason>(count).fill('lost'))).catch(
-        (error: ConnectFailure) => error.detail,
+        (error: ConnectFailure) => english(error.detail),
       )
     expect([(await detail(9)).endsWith('redis:9: no 9'), (await detail(10)).endsWith('redis:9: no 9 …')]).toEqual([
       true,

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { CallName } from '../../../../src-main/contract/contract.ts'
 import { WebSocketBridge } from '../../../../src-renderer/bridge/web-socket-bridge.ts'
+import { inEnglish } from '../../../tools/support/in-english.ts'
 
 /** A link on which nothing is ever answered, and which leads nowhere. */
 class SilentSocket extends EventTarget {
@@ -25,7 +26,7 @@ async function givenUp(name: CallName): Promise<{ afterS: number; message: strin
   const answer = new WebSocketBridge('').call(name, {} as never)
   await vi.runAllTimersAsync()
   const result = await answer
-  return { afterS: (Date.now() - startedAt) / 1000, message: result.ok ? '' : result.message }
+  return { afterS: (Date.now() - startedAt) / 1000, message: result.ok ? '' : inEnglish(result.message) }
 }
 
 describe('how long the page waits for an answer', () => {

@@ -161,7 +161,7 @@ describe('a runbook', () => {
     steps: 'Steps',
     command: 'Command',
     log: 'Log',
-    told: (text: string) => text.toUpperCase(),
+    render: (text: string) => text.toUpperCase(),
   }
   it('has steps, command and log, and text stays text', () => {
     expect(runbook({ steps: ['move 1_2'] }, 'npx slotscope', ['one', '```` two'], words)).toBe(

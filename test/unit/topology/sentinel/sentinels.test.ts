@@ -3,7 +3,7 @@ import { LatestAnswers } from '../../../../src-main/topology/latest-answers.ts'
 import { idOfAddress } from '../../../../src-main/topology/replication/plain-line.ts'
 import { PrimaryFinder, type PrimaryFinderOptions } from '../../../../src-main/topology/sentinel/primary-finder.ts'
 import { SentinelWatch } from '../../../../src-main/topology/sentinel/sentinel-watch.ts'
-import { Subscriptions, type Message } from '../../../../src-main/topology/subscriptions.ts'
+import { Subscriptions, type PublishedMessage } from '../../../../src-main/topology/subscriptions.ts'
 import type { SentinelNote } from '../../../../src-main/topology/topology-change.ts'
 import { NodePool } from '../../../../src-main/client/node-pool.ts'
 import { MemoryNodes, nodeAt, OK, type Said } from '../../client/memory-nodes.ts'
@@ -315,7 +315,7 @@ describe('listening to sentinels', () => {
 })
 
 describe('subscriptions', () => {
-  let messages: Message[]
+  let messages: PublishedMessage[]
   let subscriptions: Subscriptions
   const listenTo = (...ports: number[]): Promise<void> => {
     subscriptions.listenTo(ports.map(nodeAt))

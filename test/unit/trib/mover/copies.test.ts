@@ -7,6 +7,7 @@ import { readStoredLine } from '../../../../src-main/trib/backup/stored-key.ts'
 import { dropLeftCopies } from '../../../../src-main/trib/mover/copies.ts'
 import type { CopiedSlots } from '../../../../src-main/trib/operation/journal-record.ts'
 import type { StepContext } from '../../../../src-main/trib/operation/operation-context.ts'
+import { inEnglish } from '../../../tools/support/in-english.ts'
 import { DataCluster } from './data/data-cluster.ts'
 import type { DataServer } from './data/data-server.ts'
 import { contentOf, SLOTS, TAGS, writeEveryKind, writeTexts } from './data/people.ts'
@@ -46,7 +47,7 @@ function keptAside(): Map<Bytes, Bytes> {
   return new Map(lines.map((line) => readStoredLine(line)!).map(({ key, dump }) => [key, dump]))
 }
 
-const notes = (): string[] => cluster.events.flatMap((event) => (event.kind === 'note' ? [event.text] : []))
+const notes = (): string[] => inEnglish(cluster.events.flatMap((event) => (event.kind === 'note' ? [event.text] : [])))
 const dumpOf = (server: DataServer, key: Bytes): Bytes =>
   contentOf(server)
     .get(key)![0]

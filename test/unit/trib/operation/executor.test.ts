@@ -144,14 +144,20 @@ describe('an operation', () => {
     expect(acts).toEqual(['do 1', 'do 2'])
     expect(records.slice(2)).toEqual([
       { record: 'begin', step: 1 },
-      { record: 'failed', step: 1, message: expect.stringContaining("can't connect to node 127.0.0.1:7001") as string },
+      {
+        record: 'failed',
+        step: 1,
+        message: expect.stringContaining("can't connect to node 127.0.0.1:7001"),
+        text: expect.stringContaining("can't connect"),
+        isStopped: false,
+      },
     ])
   })
 
   it('writes down a failure that is no error, too', async () => {
     failures = { 'do 1': 'a text' }
     await expect(executorOf(['1']).run()).rejects.toBe('a text')
-    expect(records.at(-1)).toEqual({ record: 'failed', step: 0, message: 'a text' })
+    expect(records.at(-1)).toEqual({ record: 'failed', step: 0, message: 'a text', isStopped: false })
   })
 
   it('stops between two steps when its user says so', async () => {
@@ -213,7 +219,7 @@ describe('an operation that is taken back', () => {
   it('stays begun when a step cannot be undone', async () => {
     failures = { 'undo 2': new Error('no') }
     await expect(executorOf(['1', '2'], { begun: new Set([0, 1]) }).rollBack()).rejects.toThrow('no')
-    expect(records).toEqual([{ record: 'failed', step: 1, message: 'no' }])
+    expect(records).toEqual([{ record: 'failed', step: 1, message: 'no', isStopped: false }])
   })
 
   it('leaves none of its neighbouring moves half done before the first of them goes back', async () => {
@@ -234,7 +240,7 @@ describe('an operation that is taken back', () => {
   it('goes no further when one of them stays half done', async () => {
     failures = { 'settle a>b': new Error('open') }
     await expect(executorOf(['a>b', 'c>d'], { begun: new Set([0, 1]) }).rollBack()).rejects.toThrow('open')
-    expect(records).toEqual([{ record: 'failed', step: 0, message: 'open' }])
+    expect(records).toEqual([{ record: 'failed', step: 0, message: 'open', isStopped: false }])
   })
 
   it('takes no key for a copy that came when a move was settled', async () => {

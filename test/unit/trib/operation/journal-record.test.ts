@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { isCoded } from '../../../../src-main/shared/message.ts'
 import { readJournalText } from '../../../../src-main/trib/operation/journal-record.ts'
 
 const HEADER = {
@@ -36,7 +37,26 @@ describe('a journal', () => {
       isRollingBack: true,
       outcome: 'rolled-back',
       endedAt: '2026-01-02T03:05:00.000Z',
+      isStopped: false,
     })
+  })
+
+  it.each([
+    [{ message: 'Stopped between two keys.' }, true, undefined],
+    [{ message: 'Gave up after 5 s.' }, false, undefined],
+    [{ message: 'x', text: 'damaged', isStopped: false }, false, undefined],
+    [
+      { message: 'Gave up.', text: { code: 'trib.gaveUp', params: [5, ''], lines: ['Gave up.'] }, isStopped: true },
+      true,
+      'trib.gaveUp',
+    ],
+  ])('tells why it stopped, with or without a code: %j', (cause, isStopped, code) => {
+    const state = readJournalText(textOf(HEADER, { record: 'failed', step: 0, ...cause }))!
+    expect([state.failure, state.isStopped, isCoded(state.failure) ? state.failure.code : undefined]).toEqual([
+      cause.message,
+      isStopped,
+      code,
+    ])
   })
 
   it('of an operation that goes on has no end, and is not taken back', () => {

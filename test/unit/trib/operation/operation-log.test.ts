@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { OperationLog, readOperationLog } from '../../../../src-main/trib/operation/operation-log.ts'
+import { inEnglish } from '../../../tools/support/in-english.ts'
 
 let folder: string
 let complaints: string[]
@@ -12,7 +13,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-const open = (): OperationLog => new OperationLog(folder, 'fix-1', (text) => complaints.push(text))
+const open = (): OperationLog => new OperationLog(folder, 'fix-1', (text) => complaints.push(inEnglish(text)))
 const texts = (): string[] =>
   readOperationLog(folder, 'fix-1').map((line) => line.replace(/^\d{4}-\d\d-\d\dT[\d:.]+Z /, ''))
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { TribEvent } from '../../../../src-main/trib/event.ts'
 import type { Step } from '../../../../src-main/trib/plan/step.ts'
 import { announceRepair } from '../../../../src-main/trib/subcommands/repair-words.ts'
+import { inEnglish } from '../../../tools/support/in-english.ts'
 
 const REPAIR = { slots: [5], lines: ['>>> Found', 'Somewhere'], why: 'It broke.', risk: 'None.' }
 
@@ -18,7 +19,7 @@ function saidOf(steps: readonly Step[]): string[] {
   ])
   return events
     .filter(({ kind }) => kind !== 'repair')
-    .map((event) => ('text' in event ? `${event.kind}: ${event.text}` : event.kind))
+    .map((event) => ('text' in event ? `${event.kind}: ${inEnglish(event.text)}` : event.kind))
 }
 
 describe('a repair', () => {

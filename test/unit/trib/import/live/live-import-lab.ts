@@ -4,6 +4,7 @@ import { vi } from 'vitest'
 import { readStoredLine } from '../../../../../src-main/trib/backup/stored-key.ts'
 import type { ImportLiveStep } from '../../../../../src-main/trib/plan/step.ts'
 import { performStep } from '../../../../../src-main/trib/steps/step-specs.ts'
+import { inEnglish } from '../../../../tools/support/in-english.ts'
 import { tagOfSlot } from '../../../../tools/support/people-data/slot-tags.ts'
 import { useStillTime } from '../../../../tools/support/still-time.ts'
 import { temporaryFolder } from '../../command-line/paper-trib.ts'
@@ -62,7 +63,7 @@ export const contextOf = () =>
   cluster.context({ sourceAccess: old.context().access, asideFolder: folder, signal: stop.signal, touched: [[0, 0]] })
 export const inCluster = () => Object.fromEntries(cluster.nodes.flatMap((node) => [...node.keysIn()]))
 export const told = (kind: string): string[] =>
-  cluster.events.flatMap((event) => (event.kind === kind && 'text' in event ? [event.text] : []))
+  inEnglish(cluster.events.flatMap((event) => (event.kind === kind && 'text' in event ? [event.text] : [])))
 export const replicaInfo = (port: number, host = '127.0.0.1'): string =>
   `role:slave\r\nmaster_host:${host}\r\nmaster_port:${port}`
 export const replicasInfo = (...ports: number[]): string =>

@@ -14,6 +14,7 @@ import type { StepContext } from '../../../../../src-main/trib/operation/operati
 import type { TribRefusal } from '../../../../../src-main/trib/refusal.ts'
 import type { NodeAccess } from '../../../../../src-main/client/target.ts'
 import type { TribNode } from '../../../../../src-main/trib/trib-node.ts'
+import { inEnglish } from '../../../../tools/support/in-english.ts'
 import { PHRASES } from '../../../../tools/support/people-data/people-values.ts'
 import { tagOfSlot } from '../../../../tools/support/people-data/slot-tags.ts'
 import { ModelServer, type Session } from './model-server.ts'
@@ -107,7 +108,7 @@ export class ModelCluster {
 
   /** What the user is told in words. */
   get said(): string[] {
-    return this.events.flatMap((event) => ('text' in event ? [event.text] : []))
+    return inEnglish(this.events.flatMap((event) => ('text' in event ? [event.text] : [])))
   }
 
   context(settings: Partial<MoveSettings> = {}): StepContext {

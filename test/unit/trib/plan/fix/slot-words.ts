@@ -2,6 +2,7 @@ import type { Repair, SlotFact } from '../../../../../src-main/trib/plan/fix/slo
 import type { Step } from '../../../../../src-main/trib/plan/step.ts'
 import { stepWords } from '../../../../../src-main/trib/plan/step-words.ts'
 import { rangesText } from '../../../../../src-main/shared/slots.ts'
+import { inEnglish } from '../../../../tools/support/in-english.ts'
 
 /** What primaries say of a slot, one text each: `a owns it, 3 keys, to b`, `b from a`, `c`. Node a is shown as A. */
 export function factsOf(...texts: readonly string[]): SlotFact[] {
@@ -18,7 +19,8 @@ export function factsOf(...texts: readonly string[]): SlotFact[] {
 /** Each step in words, with its slots. */
 export function wordsOf(steps: readonly Step[]): string[] {
   return steps.map(
-    (step) => `${stepWords(step, (nodeId) => nodeId)}${'ranges' in step ? `: ${rangesText(step.ranges)}` : ''}`,
+    (step) =>
+      `${inEnglish(stepWords(step, (nodeId) => nodeId))}${'ranges' in step ? `: ${rangesText(step.ranges)}` : ''}`,
   )
 }
 

@@ -5,6 +5,7 @@ import { MoveMeter } from '../../../../../src-main/trib/mover/move-meter.ts'
 import { DEFAULT_MOVE_SETTINGS } from '../../../../../src-main/trib/mover/move-settings.ts'
 import { NodePool } from '../../../../../src-main/trib/operation/node-pool.ts'
 import type { StepContext } from '../../../../../src-main/trib/operation/operation-context.ts'
+import { inEnglish } from '../../../../tools/support/in-english.ts'
 import { PaperNode } from './paper-node.ts'
 
 const FIRST_PORT = 7001
@@ -84,7 +85,7 @@ export class PaperCluster {
 
   /** What was said, and as what: `note: ...`. */
   get texts(): readonly string[] {
-    return this.events.flatMap((event) => ('text' in event ? [`${event.kind}: ${event.text}`] : []))
+    return this.events.flatMap((event) => ('text' in event ? [`${event.kind}: ${inEnglish(event.text)}`] : []))
   }
 
   private dial(address: { readonly host: string; readonly port: number }) {

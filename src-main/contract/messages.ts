@@ -1,0 +1,60 @@
+import type { backupMessages } from '../trib/messages/backup.ts'
+import type { bulkMessages } from '../keys/messages/bulk.ts'
+import type { clientMessages } from '../client/messages.ts'
+import type { deployMessages } from '../deploy/messages.ts'
+import type { drillMessages } from '../drills/messages.ts'
+import type { fileMessages } from '../keys/messages/file.ts'
+import type { gossipMessages } from '../gossip/messages.ts'
+import type { importMessages } from '../trib/messages/import.ts'
+import type { labMessages } from '../lab/messages.ts'
+import type { moveMessages } from '../trib/messages/move.ts'
+import type { preflightMessages } from '../trib/messages/preflight.ts'
+import type { proxyMessages } from '../proxy/messages.ts'
+import type { repairMessages } from '../trib/messages/repair.ts'
+import type { sandboxMessages } from '../sandbox/messages.ts'
+import type { serviceMessages } from './service-messages.ts'
+import type { sharedMessages } from '../shared/messages.ts'
+import type { stepMessages } from '../trib/messages/step.ts'
+import type { topologyMessages } from '../topology/messages.ts'
+import type { tribMessages } from '../trib/messages/trib.ts'
+import type { valueMessages } from '../keys/messages/value.ts'
+import type { verifyMessages } from '../trib/messages/verify.ts'
+import type { CodedMessage, MessageArea } from '../shared/message.ts'
+
+interface Catalogues {
+  backup: typeof backupMessages
+  bulk: typeof bulkMessages
+  client: typeof clientMessages
+  deploy: typeof deployMessages
+  drill: typeof drillMessages
+  file: typeof fileMessages
+  gossip: typeof gossipMessages
+  import: typeof importMessages
+  lab: typeof labMessages
+  move: typeof moveMessages
+  preflight: typeof preflightMessages
+  proxy: typeof proxyMessages
+  repair: typeof repairMessages
+  sandbox: typeof sandboxMessages
+  service: typeof serviceMessages
+  shared: typeof sharedMessages
+  step: typeof stepMessages
+  topology: typeof topologyMessages
+  trib: typeof tribMessages
+  value: typeof valueMessages
+  verify: typeof verifyMessages
+}
+
+/** Messages among the parameters arrive translated. */
+type Translated<Params> = { [I in keyof Params]: Exclude<Params[I], CodedMessage> }
+
+/** What a language must have: a text for each code, or a function of its parameters. */
+export type Translations = {
+  readonly [Area in MessageArea]: {
+    readonly [Name in keyof Catalogues[Area]]: Catalogues[Area][Name] extends (...params: infer Params) => unknown
+      ? string | ((...params: Translated<Params>) => string)
+      : string
+  }
+}
+
+export type MessageCode = { [Area in MessageArea]: `${Area}.${keyof Catalogues[Area] & string}` }[MessageArea]

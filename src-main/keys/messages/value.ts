@@ -1,0 +1,34 @@
+import { defineMessages } from '../../shared/message.ts'
+
+export const valueMessages = defineMessages('value', {
+  notUtf8: 'it is not UTF-8',
+  damaged: 'it is damaged or has another format',
+  needsDictionary: 'it needs a dictionary',
+  tooLargeToDecode: (megabytes: number) => `only values of up to ${megabytes} MB are decoded`,
+  tooSlow: (seconds: number) => `it takes more than ${seconds} s`,
+  needsTooMuchMemory: (megabytes: number) => `it would take more than ${megabytes} MB`,
+  tooDeep: (levels: number) => `it is nested deeper than ${levels} levels`,
+  phpReferences: 'references and enums of PHP can’t be read',
+  notJson: (problem: string) => `This is not JSON: ${problem}`,
+  badExactBytes: 'Exact bytes stand between two double quotes. Write a quote inside them as \\".',
+  writtenTooOften:
+    'The key is written so often that no edit gets through. A user who may run scripts (EVAL) can edit it.',
+  cannotCopy: (reason: string | undefined) =>
+    `RESTORE is refused, and the key can’t be copied element by element: ${reason}`,
+  streamEntriesFixed: 'The entries of a stream can’t be changed.',
+  notReadWhole: 'Only a value that was read whole can be changed.',
+  stringHasNoMembers: 'A string has no members.',
+  badScore: 'A score is a number, such as 3, -0.5, 1e6 or inf.',
+  otherType: 'The key has another type by now.',
+  slotMoving: 'The slot of this key is moving. Try again when it has arrived.',
+  failoverUnderWay: 'Sentinels are replacing the primary, so nothing was written. Try again in a moment.',
+  amongEqualItems:
+    'The list has several items with this value. Only a user who may run EVAL, or WATCH and MULTI, can edit this one.',
+  itemTooLarge: 'An item of this size can only be removed with LSET, in a script or a transaction.',
+  memberTooLarge: (megabytes: number) => `Only members of up to ${megabytes} MB can be saved.`,
+  tooLargeToRename: (megabytes: number) =>
+    `The new name is in another slot, and only keys of up to ${megabytes} MB are moved there. A name with the same hash tag works for any size.`,
+  copyGone: 'The copy under the new name was gone at once, as on a node that evicts keys. The key keeps its name.',
+  streamStateLacking:
+    'RESTORE is refused, and other commands can’t copy all of this stream’s pending entries or IDMP state. The key keeps its name.',
+})

@@ -1,0 +1,7 @@
+import { defineMessages } from '../shared/message.ts'
+
+export const proxyMessages = defineMessages('proxy', {
+  portInUse: (port: number) => `Port ${port} is in use. Choose another one.`,
+  cannotListen: (host: string, port: number, reason: string) => `Cannot listen on ${host}:${port}: ${reason}.`,
+  badCertificate: (reason: string) => `The proxy's certificate or key cannot be used: ${reason}.`,
+})

@@ -1,0 +1,194 @@
+import { defineMessages } from '../../shared/message.ts'
+import { plural } from '../../shared/plural.ts'
+
+export const importMessages = defineMessages('import', {
+  onlyDatabaseZero: (database: number) =>
+    `[ERR] This import writes to database 0, but database ${database} is chosen. Choose database 0, or copy the keys with Keys › Bulk work.`,
+  bigKeysLeft:
+    '      All other keys were imported. Raise cluster-node-timeout (trib set-timeout) and continue, or try it with --move-big-keys.',
+  keysAtBoth: (count: number, source: string) =>
+    `*** ${count} key(s) stay in the cluster, because ${source} has them, too:`,
+  renameKeys: 'Their values may differ. Rename each at one of the two, and roll back again.',
+  movedKeysGone: (source: string, absentCount: number) =>
+    `Neither ${source} nor the cluster has ${plural(absentCount, 'key')} that the import had moved. They have expired, or were deleted or lost.`,
+  keysStay: 'The imported keys stay in the cluster.',
+  overwrites: (count: number, node: string) =>
+    `The cluster has about ${plural(count, 'key')} of ${node} already. Their values are saved, and then overwritten.`,
+  reachesOtherServer: (sender: string, receiver: string, advice: string) => [
+    `[ERR] ${sender} reaches another server at ${receiver} than this machine does. A copy of one key may have gone there.`,
+    `      ${advice}`,
+  ],
+  sourceNeedsPassword: (options: string) => `      It is the server that keys are imported from: give ${options}.`,
+  noTracking: (source: string, version: string) => [
+    `[ERR] ${source} is Redis ${version}, which cannot say which keys change: that came with Redis 6.`,
+    '      Update it first, or import without --live while nobody writes.',
+  ],
+  trackingRefused: (source: string, reason: string) =>
+    `[ERR] ${source} does not say which keys change. It replied to CLIENT TRACKING: ${reason}`,
+  keyRefused: (node: string, key: string, reason: string) => `[ERR] Node ${node} does not take ${key}: ${reason}`,
+  differingSaved: (source: string, savedCount: number, command: string) =>
+    `The cluster has other values than ${source} for ${savedCount} of its keys. They may be newer, so they are saved. To bring them back: ${command}`,
+  cannotCompare: (source: string) =>
+    `[ERR] Not all copies can be compared with ${source}, because a node of the cluster is away or slots are moving. Try again later.`,
+  noSentinelForName: (address: string) =>
+    `[ERR] ${address} is no sentinel, so it knows no names. Give a sentinel with --from-sentinel.`,
+  foreignMachine: 'not asked, as it is another machine than the one you named',
+  noSentinel: (sentinel: string, reason: string) =>
+    `[ERR] ${sentinel} is no sentinel, or does not answer as one: ${reason}`,
+  sentinelNeedsPassword: (options: string) =>
+    `      It is a sentinel, which may have a password of its own: give ${options}.`,
+  copiedCountDiffers: (sourceCount: number, copiedCount: number) =>
+    `The source has ${sourceCount} keys that don't expire, and ${copiedCount} of them were copied.`,
+  clusterCountDiffers: (copiedCount: number, clusterCount: number) =>
+    `The cluster was given ${copiedCount} keys that don't expire, and has only ${clusterCount}. Does it evict keys? See maxmemory and maxmemory-policy.`,
+  noNodeTakes: (key: string, count: number) => `[ERR] No node of the cluster takes ${key} and ${count} other keys.`,
+  stopped: (source: string) => `*** Stopped. ${source} serves as before.`,
+  goneCopiesSaved: (source: string, folder: string) =>
+    `Copies of keys that ${source} no longer has are saved in ${folder}, and then deleted.`,
+  following: (keyCount: number, source: string) => `${keyCount} keys are copied. The cluster now follows ${source}.`,
+  notSwitchedOver: (source: string) => `[ERR] ${source} could not be switched over. It serves as before.`,
+  deletedMayBeBack: (moreCount: number, source: string) =>
+    `The cluster has ${plural(moreCount, 'key')} more than ${source}. One of its primaries was restarted or replaced meanwhile, so keys that were deleted may be back.`,
+  sourceLost: (source: string) =>
+    `The connection to ${source} was lost. Looking for its primary, to compare all keys again.`,
+  primaryFound: (source: string) => `${source} is the primary.`,
+  sourceShrank: (source: string, keyCount: number, copyCount: number) => [
+    `[ERR] ${source} has only ${keyCount} keys left. The cluster has copies of ${copyCount}, which may be the last ones.`,
+    '      If that is as it should be, continue: the copies are saved beside the journal before they are deleted.',
+  ],
+  noPrimaryAnyMore: 'it is no primary any more',
+  tooManyKeys: (source: string, keyCount: number, maxKeys: number) =>
+    `[ERR] ${source} has ${keyCount} keys. A live import takes at most ${maxKeys}.`,
+  comparingAgain: (why: string) => `${why} Comparing all keys again before the switch-over.`,
+  libraryGone: (name: string) =>
+    `The source no longer has function library ${name}. It may have lost it, so the cluster's copy stays. If it was deleted, send FUNCTION DELETE to all primaries.`,
+  libraryChanged: (name: string, folder: string) =>
+    `The source no longer has this code of function library ${name}. The cluster's copy is saved in ${folder}, and then follows the source.`,
+  fewSentinels: (count: number, sentinelCount: number, source: string) =>
+    `Only ${count} of ${sentinelCount} sentinels answer. The others may have replaced ${source}.`,
+  chainedReplica: 'its primary is a replica, too',
+  foreignKeys: (count: number, keys: string) =>
+    `The cluster has ${plural(count, 'key')} that this import did not bring, or that clients have changed there: ${keys}`,
+  foreignKeysStay:
+    'They stay as they are, and there is no switch-over until they are deleted in the cluster. With --replace they are overwritten.',
+  earlierCopies: (operationId: string) =>
+    `Operation ${operationId} has left copies of the same server's keys. Those that were deleted there since stay in the cluster.`,
+  changedCopiesStay: (source: string, count: number, keys: string) =>
+    `${source} no longer has ${plural(count, 'key')} that clients have changed in the cluster, as even PFCOUNT and SORT do. They stay there: ${keys}`,
+  writesMayBeLost: (source: string) => `${source} may have lost writes in a restart, a flush or a failover.`,
+  swapUnnoticed: (source: string) =>
+    `This user may not run INFO at ${source}, so the import would not notice SWAPDB there, and could miss keys.`,
+  rewritesConfig: (source: string) =>
+    `At the switch-over, ${source} and its replicas rewrite their configuration files (CONFIG REWRITE), so that they refuse writes after a restart, too. That saves their users and passwords there, which then count instead of requirepass, and may make the files readable by all.`,
+  otherDatabases: (databases: string) =>
+    `Keys of database ${databases} are not copied. An import copies one database, into database 0.`,
+  multiKeyCommands: (commands: string) =>
+    `Clients of this server have used ${commands}. In a cluster, all keys of one such command must have the same hash tag.`,
+  refusedCommands: (commands: string) => `Clients of this server have used ${commands}, which a cluster refuses.`,
+  sourceIsCluster: (key: string, source: string) => [
+    `[ERR] Key ${key} went at ${source} with its copy in the cluster, so that address may lead to the cluster itself. The key was put back.`,
+    '      If a client has just deleted it, roll back again.',
+  ],
+  scriptsRun: (source: string) => [
+    `[ERR] Clients run scripts at ${source}. Before Redis 7.0 these go on writing after a switch-over, and their writes would not be copied.`,
+    '      Stop these clients, and continue.',
+  ],
+  scriptsRan: (source: string) =>
+    `Clients have run scripts at ${source}. Before Redis 7.0 these can still write there, and that is not copied.`,
+  watchesNone: (sentinel: string) => `[ERR] Sentinel ${sentinel} watches no primary.`,
+  watchesSeveral: (sentinel: string, names: string) =>
+    `[ERR] Sentinel ${sentinel} watches several primaries: ${names}. Choose one with --from-name.`,
+  watchesOthers: (sentinel: string, name: string, names: string) =>
+    `[ERR] Sentinel ${sentinel} watches no primary named ${name}, only: ${names}.`,
+  otherSwitchOver: (node: string) => `Another live import is switching over at ${node}.`,
+  settingsNotSaved: (node: string, reason: string, setting: string, value: string) =>
+    `${node} has its old settings again, but has not saved them (${reason}). If its configuration file has "${setting} ${value}", remove that line, or it will refuse writes after a restart.`,
+  pauseRefused: (node: string, reason: string) =>
+    `[ERR] ${node} does not hold its writes. It replied to CLIENT PAUSE: ${reason}`,
+  replicaUnreachable: (replica: string, reason: string) =>
+    `${replica} can't be reached (${reason}). If it becomes the primary, it takes writes.`,
+  cannotLock: (source: string) => `${source} cannot be kept from taking writes, so the cluster may lack later ones.`,
+  lockedByOther: (source: string) =>
+    `Another live import keeps ${source} from taking writes. If that one is rolled back, all databases take writes again.`,
+  configRefused: (replica: string) => `${replica} refuses CONFIG. If it becomes the primary, it takes writes.`,
+  databasesSwapped: 'Databases were swapped.',
+  databaseEmptied: 'A database was emptied.',
+  keysInTheWay: 'The cluster has keys of its own in the way.',
+  primaryChanged: 'The sentinels have chosen another primary.',
+  clusterChanged: 'Other nodes serve the cluster now.',
+  lockNotSaved: (servers: string) =>
+    `After a restart, ${servers} would take writes again: no configuration file can be written there (CONFIG REWRITE).`,
+  takenBackButLocked: (source: string, backCount: number) =>
+    `${source} still refuses writes, since another live import has switched over. Roll that one back, too. ${backCount} copies were deleted in the cluster.`,
+  takenBack: (source: string, backCount: number) =>
+    `${source} takes writes again. ${backCount} copies were deleted in the cluster.`,
+  changedSinceCopy: (keys: string) => ` Copied before, and changed since: ${keys}`,
+  clusterKeeps: (leftCount: number, source: string, changed: string) =>
+    `The cluster keeps ${plural(leftCount, 'key')}. What clients wrote there does not come back to ${source}.${changed}`,
+  startedBefore: (path: string) => [
+    '[ERR] This plan was started before and never finished. Resume that operation or roll it back first: slotscope trib resume',
+    `      If it is not listed there, it has ended: then delete ${path}`,
+  ],
+  sourceIsClusterNode: '[ERR] The source node should not be a cluster node.',
+  changedValuesStay: (otherCount: number) =>
+    `The cluster has other values than before the import for ${plural(otherCount, 'key')}. Clients may have written them, so they stay.`,
+  oldValuesBack: (count: number, keys: string) =>
+    `A master was restarted or replaced, and ${plural(count, 'key')} have the same value as before the import: ${keys}. If the source had other values, the cluster has lost those.`,
+  librariesNotBack: (folder: string | undefined) =>
+    `Not all function libraries that --replace had overwritten are back. Their former code is in ${folder}`,
+  librariesStay: (names: string) => `Function libraries that were copied stay in the cluster: ${names}`,
+  sourceReplaced: (successor: string, source: string) => [
+    `[ERR] ${successor} has taken the place of ${source} as the primary, so keys that go back would be lost.`,
+    `      Make ${source} the only primary again, and roll back then. Or import the remaining keys from ${successor}.`,
+  ],
+  returnedKeysSaved: (command: string) => `      The keys that went back are saved: ${command}`,
+  sourceChanged: (source: string, isOtherProcess: boolean, keyCount: number, leftCount: number) =>
+    `${source} ${isOtherProcess ? 'was restarted or replaced' : 'has lost keys'} since this import began. It has ${plural(keyCount, 'key')}, and should have ${leftCount}.`,
+  confirmSource: (text: string) => [
+    `[ERR] ${text}`,
+    '      Make sure that it is the same server. Then repeat the command with --accept-missing-keys.',
+  ],
+  slotUnknown: (slot: number, key: string) => [
+    `[ERR] Slot ${slot} of key ${key} is not served by any node that this operation knows.`,
+    '      If nodes have joined since it began, start a new one for the keys that are left.',
+  ],
+  secondPrimary: (node: string) => `${node} acts as a primary, too. What clients have written there is not copied.`,
+  falseReplica: (node: string, sourceName: string) =>
+    `${node} is named as a replica of ${sourceName}, but the server at that address has other data, and is left as it is. One of the old servers may still take writes.`,
+  useLive: 'Use --live, which copies the keys through this machine.',
+  keysWithoutTls: (source: string, advice: string) => [
+    `[ERR] The cluster is reached with TLS, and ${source} would send it keys and password without (tls-cluster no).`,
+    `      ${advice}`,
+  ],
+  passwordWithoutTls: (source: string, advice: string) =>
+    `The cluster's password goes to ${source} without TLS. ${advice}`,
+  copiesMayHaveChanged: 'Clients may have changed the copies in the cluster, so they stay',
+  noRecord: 'There is no record of which keys this import has moved, so they stay in the cluster',
+  sourceLeftAlone: (why: string, source: string) => `${why}; ${source} is left as it is.`,
+  arrivedKeysGone: (count: number, keys: string) =>
+    `A master was restarted or replaced, and the cluster lacks ${plural(count, 'key')} that had arrived: ${keys}. Unless they have expired or were deleted, the cluster has lost them.`,
+  sourceStillWritten: (source: string, count: number, key: string) =>
+    `${source} still has ${plural(count, 'key')}, such as ${key}: clients have written there meanwhile. Stop them and import again, or use --live.`,
+  sourceLinkDown: (source: string) =>
+    `${source} is a replica whose link is down, so its keys may be old. Import from its master.`,
+  passwordRefused: (reason: string) => `[ERR] The cluster refuses the password: ${reason}`,
+  keysNotImported: (count: number, keyCount: number, key: string, reason: string) =>
+    `[ERR] ${count} of ${keyCount} keys were not imported; the first: ${key}: ${reason}`,
+  presentKeysStay: '      Keys that are in the cluster already stay as they are there; --replace overwrites them.',
+  mayHaveArrived:
+    '      They may have arrived before the import was interrupted, and clients have changed them since: delete each of them at the server or in the cluster.',
+  keysBroughtSince: (operationId: string) =>
+    `Operation ${operationId} has brought keys since. If one had the name and value of a copy, only the source has it now.`,
+  liveStartedBefore: '[ERR] This plan was started before. Resume that operation, roll it back, or plan anew.',
+  clusterNodeNow: (node: string) => `${node} is a cluster node now, so its settings stay as they are.`,
+  unlocksOtherImport: (node: string) =>
+    `Another live import has switched over at ${node}, whose database takes writes again, too. Roll that one back as well, unless you have.`,
+  settingsBack: (node: string) => `${node} has its old settings again.`,
+  stillLocked:
+    '[ERR] These servers still refuse writes, or will when they are back, because they did not get their old settings:',
+  startAndRetry: '      Start them, and try again.',
+  lockedForOtherImport: (servers: string) =>
+    `Another live import has switched over, so these servers go on refusing writes: ${servers}`,
+  sourceIsReplica: (source: string, primary: string) =>
+    `${source} is a replica. Its primary ${primary} is copied, and takes no writes after the switch-over.`,
+})

@@ -1,0 +1,100 @@
+import { defineMessages } from '../../shared/message.ts'
+
+export const repairMessages = defineMessages('repair', {
+  joining: (node: string) => `Node ${node} is still joining (handshake).`,
+  failed: (node: string, nodeId: string) => `Node ${node} (${nodeId}) is marked as failed (FAIL).`,
+  noAddress: (nodeId: string) => `Node ${nodeId} has no known address.`,
+  unreachable: (node: string) => `Sorry, can't connect to node ${node}`,
+  leftAddress: (node: string, nodeId: string) => `Node ${node} (${nodeId}) is no longer at its address.`,
+  disagreement: "Nodes don't agree about configuration!",
+  openSlots: (node: string, state: string, slots: string) => `Node ${node} has slots in ${state} state (${slots}).`,
+  uncovered: (slotCount: number) => `Not all ${slotCount} slots are covered by nodes.`,
+  slotsContested: (slots: string, count: number) => `Slots ${slots} have ${count} owners:`,
+  slotContested: (slot: number, count: number) => `Slot ${slot} has ${count} owners:`,
+  forgottenNodeRuns: [
+    '*** A node that this cluster has forgotten is still running. If it serves these slots, it would delete its keys once they have a new owner.',
+    '    To keep them, bring it back with CLUSTER MEET, a minute after CLUSTER FORGET. Otherwise stop it, or add --fix-with-unreachable-masters.',
+  ],
+  stillContacted: (node: string) => [
+    `[ERR] Node ${node} knows no other node, but a cluster still contacts it. If it got slots, that cluster could delete its keys of them.`,
+    '      Send CLUSTER FORGET for it to the nodes of that cluster, or bring it back there with CLUSTER MEET.',
+  ],
+  primaryNotLost: (address: string) =>
+    `*** trib cannot use master ${address}, but the cluster has not lost it. It would drop its keys if another node took its place.`,
+  giveAccess: '    Give trib access to it. If it hangs, run fix again after the node timeout.',
+  primaryBack: (address: string) =>
+    `*** Master ${address} is back, and this repair was planned without it. Run fix again once the other nodes have noticed it.`,
+  straysUncounted: (node: string) => `Stray keys at ${node} cannot be counted until its atomic migration has ended.`,
+  strayKeys: (node: string, hiddenCount: number) =>
+    `Node ${node} has ${hiddenCount} key(s) of slots that it does not serve.`,
+  straySlotsUnknown: (node: string, hiddenCount: number) => [
+    `[ERR] Node ${node} has ${hiddenCount} key(s) of slots that it does not serve, and does not say of which.`,
+    '      No repair is safe without knowing that. Finding out takes CLUSTER SETSLOT in a transaction: run fix as a user who may run MULTI and EXEC.',
+  ],
+  contested: (names: string, count: number) =>
+    `${names} say of the same ${count} slot(s) that they serve them. Whoever has most keys of a slot keeps it.`,
+  keysStay:
+    "None for the keys: they stay where they are, and those that are not at their slot's owner are moved to it next.",
+  stopsAtStrayDifference: 'A key that is at both with different values stops the repair; both are kept.',
+  unreachableKeys: (slot: number, owner: string, strangers: string, count: number) =>
+    `Slot ${slot} belongs to ${owner}, but ${strangers} ${count > 1 ? 'have' : 'has'} keys of it that no client can reach.`,
+  ownerUnknown: (node: string, owner: string, count: number) =>
+    `${node} does not know that ${owner} serves ${count} slot(s) and sends clients elsewhere.`,
+  onlyViewChanges: 'None: only what a node believes is changed.',
+  movesInBatches:
+    'None: keys are moved one batch at a time, and one that is at both nodes with different values stops the repair.',
+  nothingMoves: 'None: nothing is moved.',
+  nobodyImports: (slot: number, source: string) =>
+    `Slot ${slot} is on its way from ${source}, but no node takes it in: a reshard that was interrupted at its beginning. It stays where it is.`,
+  interruptedMove: (slot: number, source: string, target: string) =>
+    `Slot ${slot} is on its way from ${source} to ${target}: a reshard that was interrupted. It is finished.`,
+  mismatchedEnds: (slot: number, source: string, others: string) =>
+    `Slot ${slot} is open at ${source} and at ${others}, but none of them is whom it was to go to, and none has a key. It stays where it is.`,
+  belongsTo: (slot: number, owner: string, rest: string) => `Slot ${slot} belongs to ${owner}${rest}`,
+  openAtOwner: ', which should not have it open.',
+  onlyOwnerHasKeys: (slot: number, owner: string) =>
+    `Slot ${slot} belongs to ${owner}; no other node has keys of it. What is open elsewhere is closed.`,
+  openAtOthers: (names: string, hasKeys: boolean) =>
+    `, and ${names} should not have it open${hasKeys ? " or hold keys of it. Keys there are out of clients' reach until they are brought to the owner" : ''}.`,
+  coverEmpty: (count: number, node: string) =>
+    `Nobody serves ${count} slot(s), and nobody has keys of them. ${node} takes them.`,
+  coverWithKeys: (count: number, node: string) =>
+    `Nobody serves ${count} slot(s), but ${node} has their keys and takes them.`,
+  lostKeysStayLost: 'If a lost node held keys of them, they are not in the cluster any more.',
+  presentKeysSafe: 'None for the keys that are there.',
+  coverByMostKeys: (slot: number, holders: string, owner: string) =>
+    `Nobody serves slot ${slot}, and ${holders} have keys of it. ${owner} has most of them and gets the others'.`,
+  stopsAtDifference: 'A key that is at two nodes with different values stops the repair; both are kept.',
+  riskUnknown: (names: string) =>
+    `Not known yet: keys at ${names} are hidden from a dry run. The repair itself finds them first, and may then take other steps.`,
+  lastWritesLost: 'writes the master acknowledged in its last moments and had not passed on are lost.',
+  staleWritesLost: 'all writes since the replica lost its link are lost, even if the master returns.',
+  partitionWritesLost:
+    'if the other masters are only cut off from here, all writes that this master has taken since are lost when they meet again.',
+  allKeysLost: 'all keys of that master are lost, even if it returns.',
+  neverLinked: 'has had no link since its own start',
+  linkLostEarlier: (seconds: number) => `had lost its link at least ${seconds} s earlier`,
+  replicaStale: (nodeId: string, node: string, gap: string) => [
+    `*** Master ${nodeId} is gone, and its replica ${node} ${gap}. If it took over, the master would drop its later writes when it returns.`,
+    '    Bring the master back. To give these writes up instead, use the --fix-with-unreachable-masters option.',
+  ],
+  replicaNeverSynced: (nodeId: string, node: string) => [
+    `*** Master ${nodeId} is gone, and its replica ${node} has never synced with it. If it took over, the master would drop its keys when it returns.`,
+    '    Bring the master back. To give its keys up instead, use the --fix-with-unreachable-masters option.',
+  ],
+  noMajority: (count: number, total: number) => [
+    `*** Only ${count} of ${total} masters can be reached. The others may be serving clients behind a network partition, and would drop those writes if replicas took over here.`,
+    '    Run fix where most masters can be reached. If they are really gone, use the --fix-with-unreachable-masters option.',
+  ],
+  primaryGone: (nodeId: string, node: string, hasNeverSynced: boolean) =>
+    `Master ${nodeId} is gone; its replica ${node} has ${hasNeverSynced ? 'none of ' : ''}its keys`,
+  valuesReplaced:
+    'If a key is at two nodes with different values, the value that moves replaces the other, which is saved first (--replace).',
+  awayMeanwhile: (node: string) =>
+    `${node} was away during the repair, and what it serves was not looked at. Run fix again once it is back.`,
+  unreachablePrimaries: (what: string, count: number) => [
+    `*** Fixing ${what} with ${count} unreachable masters is dangerous: slots about masters that are not reachable would count as not covered and be given to the reachable nodes.`,
+    '    This can cause data loss and is rarely what you want to do. If you really want to proceed use the --fix-with-unreachable-masters option.',
+  ],
+  mayBeRestarting: (nodes: string) => `${nodes} answered a moment ago and does not now; it may be restarting.`,
+})

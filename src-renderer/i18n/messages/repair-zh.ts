@@ -1,0 +1,69 @@
+import type { Translations } from '../../../src-main/contract/messages.ts'
+
+export const repairZh: Translations['repair'] = {
+  joining: (node) => `节点 ${node} 仍在加入集群（握手中）。`,
+  failed: (node) => `节点 ${node} 已被集群标记为已下线（FAIL）。`,
+  noAddress: (nodeId) => `节点 ${nodeId} 的地址未知。`,
+  unreachable: (node) => `无法连接节点 ${node}。`,
+  leftAddress: (node) => `节点 ${node} 已不在其地址上。`,
+  disagreement: '各节点的配置不一致。',
+  openSlots: (node, state, slots) => `节点 ${node} 有${state === 'importing' ? '导入中' : '迁出中'}的槽（${slots}）。`,
+  uncovered: (slotCount) => `并非所有 ${slotCount} 个槽都已分配。`,
+  slotsContested: (slots, count) => `槽 ${slots} 有 ${count} 个所属节点。`,
+  slotContested: (slot, count) => `槽 ${slot} 有 ${count} 个所属节点。`,
+  forgottenNodeRuns:
+    '一个已被集群遗忘的节点仍在运行。如果它负责这些槽，这些槽有了新的主节点后，它会删除自己的键。要保留这些键，请在 CLUSTER FORGET 一分钟之后用 CLUSTER MEET 让它回到集群；否则请先停止它。',
+  stillContacted: (node) =>
+    `节点 ${node} 不认识其他节点，但仍有一个集群在联系它。如果它获得槽，那个集群可能会删除这些槽中的键。请在那个集群的各节点上对它执行 CLUSTER FORGET，或用 CLUSTER MEET 让它回到那个集群。`,
+  primaryNotLost: (address) =>
+    `trib 无法使用主节点 ${address}，但集群仍能联系到它。如果由其他节点取代，它会丢弃自己的键。`,
+  giveAccess: '请让 trib 能够访问它。如果它没有响应，请在节点超时之后再次修复。',
+  primaryBack: (address) => `主节点 ${address} 已恢复，而此修复在规划时没有考虑它。请在其他节点发现它之后再次修复。`,
+  straysUncounted: (node) => `${node} 上的原子迁移结束之前，无法统计不属于它的键。`,
+  strayKeys: (node, hiddenCount) => `${node} 上有 ${hiddenCount} 个键属于不由它负责的槽。`,
+  straySlotsUnknown: (node, hiddenCount) =>
+    `${node} 上有 ${hiddenCount} 个键属于不由它负责的槽，但无法得知是哪些槽。请使用有权执行 MULTI 和 EXEC 的用户来修复。`,
+  contested: (names, count) => `${names} 都声称拥有同样的 ${count} 个槽。键最多的节点保留该槽。`,
+  keysStay: '现有的键不受影响。',
+  stopsAtStrayDifference: '如果同一个键在两个节点上的值不同，修复会停止，两个值都会保留。',
+  unreachableKeys: (slot, owner, strangers) => `槽 ${slot} 属于 ${owner}，但 ${strangers} 上有客户端无法访问的键。`,
+  ownerUnknown: (node, owner, count) => `${node} 不知道 ${count} 个槽属于 ${owner}，会把客户端引向别处。`,
+  onlyViewChanges: '没有风险：只更改节点所知道的信息。',
+  movesInBatches: '没有风险：键分批迁移；如果同一个键在两个节点上的值不同，修复会停止。',
+  nothingMoves: '没有风险：不迁移任何数据。',
+  nobodyImports: (slot, source) => `槽 ${slot} 正从 ${source} 迁出，但没有节点接收：迁移刚开始就中断了。槽留在原处。`,
+  interruptedMove: (slot, source, target) => `槽 ${slot} 从 ${source} 到 ${target} 的迁移被中断，现在将其完成。`,
+  mismatchedEnds: (slot, source, others) =>
+    `槽 ${slot} 在 ${source} 和 ${others} 上都处于迁移状态，但互不对应，也没有键。槽留在原处。`,
+  belongsTo: (slot, owner, rest) => `槽 ${slot} 属于 ${owner}${rest}`,
+  openAtOwner: '，不应处于迁移状态。',
+  onlyOwnerHasKeys: (slot, owner) => `槽 ${slot} 属于 ${owner}，其他节点没有它的键。其他节点上的迁移状态将被清除。`,
+  openAtOthers: (names, hasKeys) =>
+    `，在 ${names} 上不应处于迁移状态${hasKeys ? '，也不应有它的键。这些键移到所属节点之前，客户端无法访问' : ''}。`,
+  coverEmpty: (count, node) => `有 ${count} 个槽未分配，也没有它们的键。由 ${node} 接管。`,
+  coverWithKeys: (count, node) => `有 ${count} 个槽未分配，但 ${node} 上有它们的键，由它接管。`,
+  lostKeysStayLost: '如果丢失的节点上有它们的键，这些键已不在集群中。',
+  presentKeysSafe: '现有的键不受影响。',
+  coverByMostKeys: (slot, holders, owner) =>
+    `槽 ${slot} 未分配，${holders} 都有它的键。${owner} 的最多，其余的键也会移到那里。`,
+  stopsAtDifference: '如果同一个键在两个节点上的值不同，修复会停止，两个值都会保留。',
+  riskUnknown: (names) => `尚不确定：试运行看不到 ${names} 上的某些键。正式修复会先找到它们，步骤可能因此不同。`,
+  lastWritesLost: '主节点在最后时刻确认、但尚未传给副本的写入会丢失。',
+  staleWritesLost: '副本断开连接之后的所有写入都会丢失，即使主节点恢复也一样。',
+  partitionWritesLost: '如果其他主节点只是与这里断开了网络，该主节点此后接受的所有写入都会在网络恢复时丢失。',
+  allKeysLost: '该主节点的所有键都会丢失，即使它恢复也一样。',
+  neverLinked: '自启动以来就没有连上它',
+  linkLostEarlier: (seconds) => `至少在 ${seconds} 秒之前就已断开连接`,
+  replicaStale: (nodeId, node, gap) =>
+    `主节点 ${nodeId} 已消失，而它的副本 ${node} ${gap}。如果由该副本接管，主节点恢复后会丢弃之后的写入。请恢复该主节点；继续修复意味着放弃这些写入。`,
+  replicaNeverSynced: (nodeId, node) =>
+    `主节点 ${nodeId} 已消失，而它的副本 ${node} 从未完成同步。请恢复该主节点；继续修复意味着放弃它的键。`,
+  noMajority: (count, total) =>
+    `${total} 个主节点中只能连接 ${count} 个。其余的可能正在网络分区的另一侧提供服务；如果副本在这里接管，那些写入会丢失。`,
+  primaryGone: (nodeId, node, hasNeverSynced) =>
+    `主节点 ${nodeId} 已消失，它的副本 ${node} ${hasNeverSynced ? '没有它的任何键' : '有它的键'}。`,
+  valuesReplaced: '如果同一个键在两个节点上的值不同，迁入的值会覆盖另一个值，被覆盖的值会先保存（--replace）。',
+  awayMeanwhile: (node) => `${node} 在修复期间离线，它负责的槽没有被检查。请在它恢复后再次修复。`,
+  unreachablePrimaries: (_what, count) => `有 ${count} 个主节点无法连接。继续修复意味着放弃它们上面的键。`,
+  mayBeRestarting: (nodes) => `${nodes} 刚才还有响应，现在没有了，可能正在重启。`,
+}

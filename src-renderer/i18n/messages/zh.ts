@@ -1,0 +1,60 @@
+import type { Translations } from '../../../src-main/contract/messages.ts'
+import type { Message } from '../../../src-main/shared/message.ts'
+import { backupZh } from './backup-zh.ts'
+import { bulkZh } from './bulk-zh.ts'
+import { clientZh } from './client-zh.ts'
+import { deployZh } from './deploy-zh.ts'
+import { drillZh } from './drill-zh.ts'
+import { fileZh } from './file-zh.ts'
+import { gossipZh } from './gossip-zh.ts'
+import { importZh } from './import-zh.ts'
+import { labZh } from './lab-zh.ts'
+import { moveZh } from './move-zh.ts'
+import { preflightZh } from './preflight-zh.ts'
+import { proxyZh } from './proxy-zh.ts'
+import { repairZh } from './repair-zh.ts'
+import { sandboxZh } from './sandbox-zh.ts'
+import { serviceZh } from './service-zh.ts'
+import { sharedZh } from './shared-zh.ts'
+import { stepZh } from './step-zh.ts'
+import { topologyZh } from './topology-zh.ts'
+import { tribZh } from './trib-zh.ts'
+import { valueZh } from './value-zh.ts'
+import { verifyZh } from './verify-zh.ts'
+import { renderMessage } from './render.ts'
+
+export const MESSAGES_ZH: Translations = {
+  backup: backupZh,
+  bulk: bulkZh,
+  client: clientZh,
+  deploy: deployZh,
+  drill: drillZh,
+  file: fileZh,
+  gossip: gossipZh,
+  import: importZh,
+  lab: labZh,
+  move: moveZh,
+  preflight: preflightZh,
+  proxy: proxyZh,
+  repair: repairZh,
+  sandbox: sandboxZh,
+  service: serviceZh,
+  shared: sharedZh,
+  step: stepZh,
+  topology: topologyZh,
+  trib: tribZh,
+  value: valueZh,
+  verify: verifyZh,
+}
+
+const SEPARATORS: Readonly<Record<string, string>> = { ', ': '，', '; ': '；' }
+
+/** No space follows Chinese punctuation. */
+function join(parts: readonly string[], separator: string): string {
+  const gap = (before: string): string => (/[。：？]$/.test(before) ? '' : (SEPARATORS[separator] ?? separator))
+  return parts.filter((part) => part !== '').reduce((text, part) => (text === '' ? part : text + gap(text) + part), '')
+}
+
+export function renderZh(message: Message): string {
+  return renderMessage(message, MESSAGES_ZH, join)
+}
