@@ -39,6 +39,7 @@ export function keysOfList(text: string): string[] {
   return table === undefined ? keysOfLines(list.split(LINE_END)) : keysOfCells(table.rows.flat())
 }
 
+/** Not with papaparse, which doesn't tell whether a cell was quoted. */
 function tableOf(text: string, separator: string): Table {
   const cell = new RegExp(`("[^"]*(?:""[^"]*)*"|[^${separator}\\r\\n]*)(${separator}|\\r\\n|\\r|\\n|$)`, 'y')
   const rows: string[][] = []

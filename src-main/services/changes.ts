@@ -29,7 +29,7 @@ import {
   type WantedChange,
 } from '../trib/api.ts'
 import { fieldOfRefusal } from './change-fields.ts'
-import { endedOf, isAbout, isReversible, originOf, unfinishedOf } from '../trib/change/change-journals.ts'
+import { endedOf, isAbout, originOf, unfinishedOf, progressOf, canGoOn } from '../trib/change/change-journals.ts'
 import { ClientLatency, nodesConcerned } from '../trib/change/client-latency.ts'
 import type { CallTable } from './call-table.ts'
 import type { Connections } from './connections.ts'
@@ -132,22 +132,15 @@ export class Changes {
   ): ChangeInfo {
     this.#connections.getForChange(connectionId)
     const journal = listAllJournals(this.#place).find(
-      (one) =>
-        one.header.operationId === operationId &&
-        (one.outcome === undefined || (how === 'rollback' && isReversible(one))),
+      (one) => one.header.operationId === operationId && canGoOn(one, how),
     )
     if (journal === undefined) throw new Refusal('NOT_FOUND', serviceMessages.noUnfinishedOperation)
     const login =
       given ?? [...this.#changes.values()].findLast(({ run }) => run.progress.operationId === operationId)?.login
     const request = this.#requestFor(connectionId, login)
     const carryOn = how === 'resume' ? resumeOperation : rollBackOperation
-    const { plan, settings } = journal.header
-    const start = {
-      operationId,
-      stepCount: plan.steps.length,
-      stepsDone: how === 'resume' ? journal.done.size : plan.steps.length - (journal.begun.size - journal.undone.size),
-      keysPerSecond: settings.keysPerSecond,
-    }
+    const { plan } = journal.header
+    const start = progressOf(journal, how)
     return this.#start(
       { connectionId, kind: how, operationKind: plan.kind, ...originOf(journal.header), plan, login, start },
       (handles) => carryOn(operationId, { ...request, ...handles }),

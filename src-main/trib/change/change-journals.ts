@@ -9,6 +9,7 @@ import {
   type JournalState,
   type OperationPlan,
 } from '../api.ts'
+import type { RunStart } from './change-run.ts'
 
 /* Journals as the page lists them. */
 
@@ -34,8 +35,23 @@ export function originOf({
 }
 
 /** Whether it is done, and can still be taken back. */
-export function isReversible({ header, outcome }: JournalState): boolean {
+function isReversible({ header, outcome }: JournalState): boolean {
   return outcome === 'done' && canBeUndoneLater(header.plan)
+}
+
+export function canGoOn(journal: JournalState, how: 'resume' | 'rollback'): boolean {
+  return journal.outcome === undefined || (how === 'rollback' && isReversible(journal))
+}
+
+/** Where a resume or a rollback begins. */
+export function progressOf({ header, begun, done, undone }: JournalState, how: 'resume' | 'rollback'): RunStart {
+  const stepCount = header.plan.steps.length
+  return {
+    operationId: header.operationId,
+    stepCount,
+    stepsDone: how === 'resume' ? done.size : stepCount - (begun.size - undone.size),
+    keysPerSecond: header.settings.keysPerSecond,
+  }
 }
 
 export function unfinishedOf(

@@ -42,7 +42,7 @@ export async function logInAtSource(
   } catch (error) {
     node?.close()
     if (!(error instanceof ConnectFailure) || !['no-auth', 'wrong-password'].includes(error.reason)) throw error
-    const { code, lines } = refusalOfFailure(error)
-    throw new TribRefusal(code, [...lines, importMessages.sourceNeedsPassword(SOURCE_SECRETS)])
+    const { code, parts } = refusalOfFailure(error)
+    throw new TribRefusal(code, [...parts, importMessages.sourceNeedsPassword(SOURCE_SECRETS)])
   }
 }

@@ -176,7 +176,7 @@ async function connectSentinel(address: NodeAddress, access: NodeAccess): Promis
     throw new ConnectFailure('no-auth', address, reply.message)
   } catch (error) {
     if (!(error instanceof ConnectFailure) || !['no-auth', 'wrong-password'].includes(error.reason)) throw error
-    const { code, lines } = refusalOfFailure(error)
-    throw new TribRefusal(code, [...lines, importMessages.sentinelNeedsPassword(SENTINEL_SECRETS)])
+    const { code, parts } = refusalOfFailure(error)
+    throw new TribRefusal(code, [...parts, importMessages.sentinelNeedsPassword(SENTINEL_SECRETS)])
   }
 }

@@ -63,8 +63,8 @@ function sourceKey(source: TribNode, key: Bytes, dump: RespValue, endsAtMs: numb
 }
 
 function unreadable(source: TribNode, key: Bytes, reply: RespValue): TribRefusal {
-  const { lines } = commandFailed(source, `a question for ${keyText(key)}`, reply)
-  return new TribRefusal('COMMAND_FAILED', lines)
+  const { parts } = commandFailed(source, `a question for ${keyText(key)}`, reply)
+  return new TribRefusal('COMMAND_FAILED', parts)
 }
 
 /** Types of DUMP payloads that hold streams (RDB_TYPE_STREAM_LISTPACKS and its successors), or that are too new to know. */
