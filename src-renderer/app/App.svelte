@@ -69,7 +69,7 @@
   ondrop={(event) => void takeFiles(event, app)}
 />
 
-<div class="window">
+<div class="full-column">
   <LinkBanner />
   <div
     class="body"
@@ -149,12 +149,6 @@
 {/if}
 
 <style>
-  .window {
-    display: flex;
-    flex-direction: column;
-    height: 100%;
-  }
-
   .body {
     position: relative;
     display: flex;

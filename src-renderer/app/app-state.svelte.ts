@@ -14,7 +14,7 @@ import { ClientRedirects } from '../features/trace/client-redirects.svelte.ts'
 import { Connections } from '../features/connect/connections.svelte.ts'
 import { Deploy } from '../features/deploy/deploy.svelte.ts'
 import { Drills } from '../features/drills/drills.svelte.ts'
-import { Figures } from '../features/metrics/metrics.svelte.ts'
+import { Metrics } from '../features/metrics/metrics.svelte.ts'
 import { Gossip } from '../features/gossip/gossip.svelte.ts'
 import { HealthChecks } from '../features/change/health-checks.svelte.ts'
 import { Keys } from '../features/keys/keys.svelte.ts'
@@ -95,7 +95,7 @@ export class App {
   readonly values: Values
   readonly bulk: Bulk
   readonly sizes: Sizes
-  readonly figures: Figures
+  readonly metrics: Metrics
   readonly listening: Listening
   readonly settings = new Settings()
   readonly trials = new Trials()
@@ -142,7 +142,7 @@ export class App {
     this.values = new Values(this)
     this.bulk = new Bulk(this)
     this.sizes = new Sizes(this)
-    this.figures = new Figures(this)
+    this.metrics = new Metrics(this)
     this.listening = new Listening(this)
     bridge.onLink((status) => {
       this.link = status

@@ -12,7 +12,7 @@ import { setLab } from '../features/lab/lab.svelte.ts'
 import { setKeyLookup } from '../features/lab/lookup.svelte.ts'
 import { setSchemes } from '../features/lab/schemes/schemes.svelte.ts'
 import { setListening } from '../features/metrics/listening/listening.svelte.ts'
-import { setFigures } from '../features/metrics/metrics.svelte.ts'
+import { setMetrics } from '../features/metrics/metrics.svelte.ts'
 import { setProxyDesk } from '../features/proxy/proxy.svelte.ts'
 import { setSandboxes } from '../features/sandbox/sandboxes.svelte.ts'
 import { setSlotMap } from '../features/slots/slot-map.svelte.ts'
@@ -42,7 +42,7 @@ export function provideState(app: App): void {
   setConnections(app.connections)
   setDeploy(app.deploy)
   setDrills(app.drills)
-  setFigures(app.figures)
+  setMetrics(app.metrics)
   setGossip(app.gossip)
   setKeys(app.keys)
   setLab(app.lab)

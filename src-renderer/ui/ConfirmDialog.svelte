@@ -23,25 +23,10 @@
 </script>
 
 <Dialog {title} {lead} {testId} {onclose}>
-  <footer>
+  <footer class="button-row">
     <button type="button" class="button" onclick={onclose}>{i18n.messages.app.cancel}</button>
-    <button type="button" class="button primary" class:grave data-testid="{testId}-confirm" onclick={confirm}>
+    <button type="button" class="button primary" class:danger={grave} data-testid="{testId}-confirm" onclick={confirm}>
       {action}
     </button>
   </footer>
 </Dialog>
-
-<style>
-  footer {
-    display: flex;
-    justify-content: flex-end;
-    gap: var(--space-2);
-  }
-
-  .grave,
-  .grave:hover:not(:disabled) {
-    border-color: var(--bad);
-    background: var(--bad);
-    color: var(--surface-raised);
-  }
-</style>

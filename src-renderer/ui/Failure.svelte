@@ -15,8 +15,8 @@
   <Icon name="alert" />
   <div>
     <strong>{i18n.messages.errors[failure.code]}</strong>
-    {#if failure.message}<p>{i18n.messages.render(failure.message)}</p>{/if}
-    {#if hint}<p>{hint}</p>{/if}
+    {#if failure.message}<p class="text-soft">{i18n.messages.render(failure.message)}</p>{/if}
+    {#if hint}<p class="text-soft">{hint}</p>{/if}
   </div>
 </div>
 
@@ -36,9 +36,5 @@
     gap: 2px;
     min-width: 0;
     overflow-wrap: anywhere;
-  }
-
-  p {
-    color: var(--ink-soft);
   }
 </style>

@@ -13,7 +13,7 @@
       <Icon name={notice.tone === 'ok' ? 'done' : 'alert'} />
       <div>
         <strong>{notice.tone === 'bad' ? i18n.messages.errors[notice.code] : notice.title}</strong>
-        {#if notice.message}<p>{i18n.messages.render(notice.message)}</p>{/if}
+        {#if notice.message}<p class="text-note">{i18n.messages.render(notice.message)}</p>{/if}
       </div>
       <button
         type="button"
@@ -60,10 +60,5 @@
     min-width: 0;
     color: var(--ink);
     overflow-wrap: anywhere;
-  }
-
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 </style>

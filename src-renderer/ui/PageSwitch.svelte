@@ -17,7 +17,7 @@
   const { label, pages, names, selected, testId, onselect, note, start, children }: Props = $props()
 </script>
 
-<div class="pages">
+<div class="full-column">
   <nav aria-label={label} class:with-start={start !== undefined}>
     {@render start?.()}
     <div class="segmented">
@@ -38,12 +38,6 @@
 </div>
 
 <style>
-  .pages {
-    display: flex;
-    flex-direction: column;
-    height: 100%;
-  }
-
   nav {
     display: flex;
     flex: none;

@@ -7,13 +7,7 @@
 </script>
 
 <span>
-  {#each partsOf(text) as part, index (index)}{#if part.term === undefined}{part.text}{:else}<span class="unbroken">
+  {#each partsOf(text) as part, index (index)}{#if part.term === undefined}{part.text}{:else}<span class="no-wrap">
         <Term term={part.term} text={part.text} />{part.mark}
       </span>{/if}{/each}
 </span>
-
-<style>
-  .unbroken {
-    white-space: nowrap;
-  }
-</style>

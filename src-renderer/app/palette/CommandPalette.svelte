@@ -107,7 +107,7 @@
       >
         {#if command.shard}<ShardBadge {...command.shard} />{:else}<Icon name={command.icon} />{/if}
         <span class="truncate">{command.name}</span>
-        {#if command.note}<small>{command.note}</small>{/if}
+        {#if command.note}<small class="text-small flex-fixed">{command.note}</small>{/if}
         {#if command.keys}<kbd>{command.keys}</kbd>{/if}
       </li>
     {:else}
@@ -184,11 +184,6 @@
   li .truncate {
     flex: 1;
     color: var(--ink);
-  }
-
-  small {
-    flex: none;
-    font-size: var(--text-small);
   }
 
   li[aria-selected='true'] {

@@ -4,7 +4,7 @@ import type { PaletteCommand } from './palette-command.ts'
 import { startTour, turnTour } from '../../features/learn/tour-actions.ts'
 import { HOME_KEYS, keyName, SETTINGS_KEYS, SHORTCUTS_KEYS } from './shortcuts.ts'
 
-export function dataCommands({ messages, layout, keys, figures }: App): PaletteCommand[] {
+export function dataCommands({ messages, layout, keys, metrics }: App): PaletteCommand[] {
   const {
     tabs,
     app: { colon },
@@ -24,9 +24,9 @@ export function dataCommands({ messages, layout, keys, figures }: App): PaletteC
     icon: 'chart',
     isAside: true,
     words: ['metrics'],
-    ...(page === figures.page ? { keys: keyName('8') } : {}),
+    ...(page === metrics.page ? { keys: keyName('8') } : {}),
     run: () => {
-      figures.page = page
+      metrics.page = page
       layout.view = 'figures'
     },
   }))

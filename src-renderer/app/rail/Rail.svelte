@@ -21,7 +21,7 @@
       <path class="a" d="M17.6 4.6a11.5 11.5 0 0 1 8.4 16.5" /><path class="b" d="M24.3 24a11.5 11.5 0 0 1-16.6 0" />
       <path class="c" d="M6 21.1A11.5 11.5 0 0 1 14.4 4.6" /><circle cx="16" cy="16" r="3.6" />
     </svg>
-    <h1>Slotscope</h1>
+    <h1 class="text-large">Slotscope</h1>
   </div>
 
   <RailPlaces />
@@ -118,10 +118,6 @@
     border-bottom: 1px solid var(--line);
     font-size: var(--text-large);
     letter-spacing: -0.01em;
-  }
-
-  h1 {
-    font-size: var(--text-large);
   }
 
   svg path {

@@ -21,7 +21,7 @@
 <li>
   <button
     type="button"
-    class="button"
+    class="button self-start"
     data-testid="add-shard"
     disabled={isGrowing || removing || app.connections.selected?.readOnly === true}
     title={text.addShardHint}
@@ -51,10 +51,6 @@
     display: grid;
     gap: var(--space-1);
     padding: var(--space-1) var(--space-2) var(--space-2) 34px;
-  }
-
-  .button {
-    justify-self: start;
   }
 
   p {

@@ -17,9 +17,9 @@
 </script>
 
 <Dialog title={text.offTitle} lead={text.offLead(connection.name)} testId="write-dialog" {onclose}>
-  <form onsubmit={submit}>
+  <form class="stack-4" onsubmit={submit}>
     <TypedName {connection} testId="write-name" onjudged={(isRight) => (mayGoOn = isRight)} />
-    <footer>
+    <footer class="button-row">
       <button type="button" class="button" onclick={onclose}>{i18n.messages.app.cancel}</button>
       <button type="submit" class="button primary" data-testid="write-allow" disabled={!mayGoOn}>
         {text.offSubmit}
@@ -27,16 +27,3 @@
     </footer>
   </form>
 </Dialog>
-
-<style>
-  form {
-    display: grid;
-    gap: var(--space-4);
-  }
-
-  footer {
-    display: flex;
-    justify-content: flex-end;
-    gap: var(--space-2);
-  }
-</style>

@@ -73,7 +73,7 @@
   testId="change-dialog"
   {onclose}
 >
-  <form onsubmit={start} aria-busy={changes.isPlanning}>
+  <form class="stack-4" onsubmit={start} aria-busy={changes.isPlanning}>
     <div class="columns" class:single={!hasChoices}>
       {#if hasChoices && topology !== undefined}<ChangeChoices {draft} {preview} {topology} />{/if}
       <div class="consequence" class:old={changes.isPlanning || changes.plan?.ok === false}>
@@ -111,7 +111,7 @@
         <button
           type="submit"
           class="button primary"
-          class:grave={grave !== undefined}
+          class:danger={grave !== undefined}
           data-testid="change-start"
           disabled={!mayStart}
         >
@@ -123,11 +123,6 @@
 </Dialog>
 
 <style>
-  form {
-    display: grid;
-    gap: var(--space-4);
-  }
-
   .columns {
     display: grid;
     grid-template-columns: minmax(240px, 300px) minmax(0, 1fr);
@@ -193,12 +188,5 @@
   [role='status'] {
     flex: 1;
     align-self: center;
-  }
-
-  .grave,
-  .grave:hover:not(:disabled) {
-    border-color: var(--bad);
-    background: var(--bad);
-    color: var(--surface-raised);
   }
 </style>

@@ -40,7 +40,7 @@
 
 {#if preview.moves.length > 0}
   <section>
-    {#if preview.estimate !== undefined}<p class="total" data-testid="change-total">
+    {#if preview.estimate !== undefined}<p class="text-large text-strong" data-testid="change-total">
         {text.map.total(
           movedCount,
           preview.estimate.keyCount,
@@ -52,7 +52,7 @@
     <MoveTable {rows} />
   </section>
 {/if}
-{#if preview.keyCount !== undefined}<p class="total" data-testid="change-total">
+{#if preview.keyCount !== undefined}<p class="text-large text-strong" data-testid="change-total">
     {i18n.messages.jobs.keys(preview.keyCount)}
   </p>{/if}
 {#if preview.layout?.length}<PlannedShards layout={preview.layout} />{/if}
@@ -121,11 +121,6 @@
     display: grid;
     gap: var(--space-2);
     min-width: 0;
-  }
-
-  .total {
-    font-size: var(--text-large);
-    font-weight: 600;
   }
 
   h3,

@@ -88,10 +88,10 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="record" role="region" aria-label={title} tabindex="0" data-testid="change-record">
   <header>
-    <h3>{title}</h3>
+    <h3 class="flex-fill">{title}</h3>
     <dl>
       {#each facts.slice(1) as [name, value] (name)}<div>
-          <dt>{name}</dt>
+          <dt class="text-soft">{name}</dt>
           <dd>{value}</dd>
         </div>{/each}
     </dl>
@@ -107,7 +107,7 @@
       <Icon name="copy" size={14} />{text.save}
     </button>
   </header>
-  {#if entry.message}<p class="message">{i18n.messages.render(entry.message)}</p>{/if}
+  {#if entry.message}<p class="text-bad wrap-anywhere">{i18n.messages.render(entry.message)}</p>{/if}
   {#if entry.verified}<VerifiedKeys verified={entry.verified} />{/if}
   {#if entry.steps.length > 0}
     <ol>
@@ -118,8 +118,8 @@
       </p>{/if}
   {/if}
   {#if command !== undefined}<ShellCommand {command} />{/if}
-  <h4>{text.log}</h4>
-  {#if lines.length === 0}<p class="soft">{text.noLog}</p>{:else}<pre data-testid="change-log">{lines
+  <h4 class="text-body text-strong">{text.log}</h4>
+  {#if lines.length === 0}<p class="text-soft">{text.noLog}</p>{:else}<pre data-testid="change-log">{lines
         .slice(-LINES_SHOWN)
         .map(local)
         .join('\n')}</pre>{/if}
@@ -154,10 +154,6 @@
     gap: 2px var(--space-4);
   }
 
-  h3 {
-    flex: 1;
-  }
-
   dl {
     flex: 1 0 100%;
     order: 1;
@@ -168,24 +164,9 @@
     gap: 6px;
   }
 
-  dt,
-  .soft {
-    color: var(--ink-soft);
-  }
-
-  h4 {
-    font-size: var(--text-body);
-    font-weight: 600;
-  }
-
   ol {
     padding-left: 28px;
     list-style: decimal;
-  }
-
-  .message {
-    color: var(--bad);
-    overflow-wrap: anywhere;
   }
 
   pre {

@@ -37,7 +37,7 @@
 
 <!-- Asks what is needed to go on with an operation or to take it back. -->
 <Dialog title={text.finishTitle[action]} lead={connection.name} testId="finish-dialog" {onclose}>
-  <form onsubmit={submit}>
+  <form class="stack-4" onsubmit={submit}>
     <ol>
       {#each steps.slice(0, STEPS_SHOWN) as step, index (index)}<li>{i18n.messages.render(step)}</li>{/each}
     </ol>
@@ -48,7 +48,7 @@
       <LoginFields hasSentinels onchoose={(typed) => (login = typed)} />
     {/if}
     <TypedName {connection} testId="finish-name" onjudged={(isRight) => (isConfirmed = isRight)} />
-    <footer>
+    <footer class="button-row">
       <button type="button" class="button" onclick={onclose}>{i18n.messages.app.cancel}</button>
       <button type="submit" class="button primary" data-testid="finish-start" disabled={!isConfirmed}>
         {text[action]}
@@ -58,20 +58,9 @@
 </Dialog>
 
 <style>
-  form {
-    display: grid;
-    gap: var(--space-4);
-  }
-
   ol {
     padding-left: 24px;
     list-style: decimal;
     overflow-wrap: anywhere;
-  }
-
-  footer {
-    display: flex;
-    justify-content: flex-end;
-    gap: var(--space-2);
   }
 </style>

@@ -17,7 +17,7 @@
   {#if holder !== undefined}<span class="place">
       <ShardBadge letter={holder.letter ?? '+'} colorIndex={holder.colorIndex} /><span class="mono">
         {holder.address}
-      </span>{#if holder.letter === undefined}<small>{text.joins}</small>{/if}
+      </span>{#if holder.letter === undefined}<small class="text-note">{text.joins}</small>{/if}
     </span>{/if}
 {/snippet}
 
@@ -43,7 +43,7 @@
     {/each}
   </tbody>
 </DataTable>
-{#if rows.length > shown.length}<button type="button" class="button quiet" onclick={() => (all = true)}>
+{#if rows.length > shown.length}<button type="button" class="button quiet self-start" onclick={() => (all = true)}>
     {text.more(rows.length - shown.length)}
   </button>{/if}
 
@@ -59,14 +59,5 @@
     display: inline-flex;
     align-items: center;
     gap: 6px;
-  }
-
-  small {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-  }
-
-  .button {
-    justify-self: start;
   }
 </style>

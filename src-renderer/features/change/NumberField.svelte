@@ -33,7 +33,7 @@
 
 <label class="field">
   <span>{label}</span>
-  <span class="row">
+  <span class="flex-row-tight">
     <input
       class="input"
       inputmode="numeric"
@@ -52,12 +52,6 @@
 </label>
 
 <style>
-  .row {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-  }
-
   .field > .problem {
     color: var(--bad);
   }

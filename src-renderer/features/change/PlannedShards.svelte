@@ -23,13 +23,13 @@
   <tbody>
     {#each plannedShards(layout) as { slotRanges, primary, replicas, outlivesHost } (primary)}
       <tr>
-        <td class="mono">{formatSlotRanges(slotRanges, 1).text}</td>
-        <td class="mono">{primary}</td>
-        <td class="mono">
+        <td class="mono wrap-anywhere">{formatSlotRanges(slotRanges, 1).text}</td>
+        <td class="mono wrap-anywhere">{primary}</td>
+        <td class="mono wrap-anywhere">
           {#each replicas as replica (replica)}<div>{replica}</div>{:else}–{/each}
         </td>
-        <td>
-          <span class:lost={!outlivesHost}>
+        <td class="wrap-anywhere">
+          <span class="flex-row-tight" class:lost={!outlivesHost}>
             <Icon name={outlivesHost ? 'done' : 'alert'} size={14} />{outlivesHost ? text.outlives : text.lost}
           </span>
         </td>
@@ -39,16 +39,6 @@
 </DataTable>
 
 <style>
-  td {
-    overflow-wrap: anywhere;
-  }
-
-  span {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-  }
-
   .lost {
     color: var(--warn);
   }

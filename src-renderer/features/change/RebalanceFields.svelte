@@ -43,7 +43,7 @@
 
 <div class="field">
   <span>{text.by}</span>
-  <div class="segmented" role="group" aria-label={text.by}>
+  <div class="segmented self-start" role="group" aria-label={text.by}>
     {#each MEASURES as by (by)}<button
         type="button"
         data-testid="change-by-{by}"
@@ -103,10 +103,6 @@
 </fieldset>
 
 <style>
-  .segmented {
-    justify-self: start;
-  }
-
   .list {
     display: grid;
     grid-template-columns: auto minmax(0, 1fr) auto 52px;

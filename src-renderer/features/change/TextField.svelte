@@ -46,9 +46,9 @@
       type={kind}
       bind:value={typed}
     />{/if}
-  {#if complaint !== undefined}<p class="problem" id="{id}-note" role="alert">
+  {#if complaint !== undefined}<p class="problem wrap-anywhere" id="{id}-note" role="alert">
       {complaint}
-    </p>{:else if hint !== undefined}<p class="hint" id="{id}-note">{hint}</p>{/if}
+    </p>{:else if hint !== undefined}<p class="hint wrap-anywhere" id="{id}-note">{hint}</p>{/if}
 </div>
 
 <style>
@@ -56,10 +56,6 @@
     color: inherit;
     font: inherit;
     resize: vertical;
-  }
-
-  p {
-    overflow-wrap: anywhere;
   }
 
   .hint {

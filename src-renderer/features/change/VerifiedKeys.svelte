@@ -10,7 +10,7 @@
 
 <section class:unsure={!verified.isComplete} aria-label={text.title(verified.isComplete)} data-testid="change-verified">
   <div>
-    <h4>{text.title(verified.isComplete)}</h4>
+    <h4 class="text-body text-strong">{text.title(verified.isComplete)}</h4>
     <ul>
       <li>{text.counts(verified.keysBefore, verified.keysAfter, verified.slotCount)}</li>
       {#if verified.sampleCount > 0}<li>{text.sample(verified.sampleCount, verified.types.join(', '))}</li>{/if}
@@ -66,11 +66,6 @@
 
   div {
     flex: 1 1 240px;
-  }
-
-  h4 {
-    font-size: var(--text-body);
-    font-weight: 600;
   }
 
   table {

@@ -56,7 +56,7 @@
 
 <Dialog title={text.exchange} lead={text.exchangeLead} testId="exchange-dialog" wide {onclose}>
   <div class="form-stack">
-    <h3>{exported.count === 0 ? text.nothing : text.exportHeading(exported.count)}</h3>
+    <h3 class="text-body">{exported.count === 0 ? text.nothing : text.exportHeading(exported.count)}</h3>
     {#if exported.count > 0}
       <textarea
         class="input mono"
@@ -72,7 +72,7 @@
         <CopyButton text={() => exported.text} label={i18n.messages.app.copy} showLabel />
       </div>
     {/if}
-    <h3>{text.importHeading}</h3>
+    <h3 class="text-body">{text.importHeading}</h3>
     <textarea
       class="input mono"
       rows="5"
@@ -109,10 +109,6 @@
 </Dialog>
 
 <style>
-  h3 {
-    font-size: var(--text-body);
-  }
-
   textarea {
     resize: vertical;
     white-space: pre;

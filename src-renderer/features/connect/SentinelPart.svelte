@@ -26,7 +26,9 @@
       autocomplete="off"
       spellcheck="false"
     />
-    {#if form.invalid === 'sentinelGroup'}<span class="problem" role="alert">{text.groupInvalid}</span>{:else}<small>
+    {#if form.invalid === 'sentinelGroup'}<span class="problem" role="alert">{text.groupInvalid}</span>{:else}<small
+        class="text-note"
+      >
         {groups.length > 0 ? text.watched(groups.join(', ')) : text.groupHint}
       </small>{/if}
   </label>
@@ -55,12 +57,5 @@
       />
     </label>
   </div>
-  <small>{text.loginHint}</small>
+  <small class="text-note">{text.loginHint}</small>
 </div>
-
-<style>
-  small {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-  }
-</style>

@@ -42,9 +42,9 @@
     {#if form.invalid === 'address'}
       <span class="problem" role="alert">{problem}</span>
     {:else if unused.length > 0}
-      <small class="unused" role="status" data-testid="url-unused">{text.urlUnused(unused.join(', '))}</small>
+      <small class="unused text-note" role="status" data-testid="url-unused">{text.urlUnused(unused.join(', '))}</small>
     {:else}
-      <small>{text.addressHint}</small>
+      <small class="text-note">{text.addressHint}</small>
     {/if}
   </label>
   <div class="form-row login">
@@ -103,7 +103,7 @@
     </label>
     <label class="field">
       <span>{text.color}</span>
-      <span class="color">
+      <span class="flex-row-tight">
         <i
           style:background={form.fields.color === ''
             ? `var(--environment-${form.fields.environment})`
@@ -137,17 +137,6 @@
 
   .three {
     grid-template-columns: 1.3fr 1fr 1fr;
-  }
-
-  small {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-  }
-
-  .color {
-    display: flex;
-    align-items: center;
-    gap: 6px;
   }
 
   i {

@@ -45,8 +45,8 @@
     </p>{/if}
   {#if someForeign}<p>{text.foreignNote}</p>{/if}
   {#if someAstray}<button type="button" class="button" onclick={onmap}>{text.tryMap}</button>{/if}
-  <h3>{text.seeds}</h3>
-  <ul>
+  <h3 class="text-note text-strong">{text.seeds}</h3>
+  <ul class="stack-1">
     {#each report.seeds as seed, index (index)}
       <li>
         <HealthMark {...healthLook(seed.failure === undefined ? 'ok' : 'unreachable')} />
@@ -60,8 +60,8 @@
     {/each}
   </ul>
   {#if report.nodes.length > 0}
-    <h3>{text.nodes}</h3>
-    <ul>
+    <h3 class="text-note text-strong">{text.nodes}</h3>
+    <ul class="stack-1">
       {#each sorted.slice(0, SHOWN) as node (node.nodeId)}
         <li>
           <HealthMark {...healthLook(node.health)} />
@@ -88,17 +88,6 @@
   p:not(.bad) {
     color: var(--ink-soft);
     text-wrap: pretty;
-  }
-
-  h3 {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-    font-weight: 600;
-  }
-
-  ul {
-    display: grid;
-    gap: var(--space-1);
   }
 
   li {

@@ -67,7 +67,7 @@
       {#if form.fields.hostKey === ''}
         <span>{text.hostKeyNone}</span>
       {:else}
-        <code>{form.fields.hostKey}</code>
+        <code class="wrap-anywhere">{form.fields.hostKey}</code>
         <button type="button" class="button quiet" onclick={() => (form.fields.hostKey = '')}>{text.forgetKey}</button>
       {/if}
     </div>
@@ -81,9 +81,5 @@
     align-items: center;
     gap: var(--space-2);
     min-height: 30px;
-  }
-
-  code {
-    overflow-wrap: anywhere;
   }
 </style>

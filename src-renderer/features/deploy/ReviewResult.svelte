@@ -24,14 +24,19 @@
   const TONES = { problem: 'bad', warning: 'warn', unjudged: 'note' } as const
 </script>
 
-<h3 data-testid="review-shape">
+<h3 class="text-large wrap-anywhere" data-testid="review-shape">
   {name}<span>
     {shape === undefined ? text.nodeCount(nodes.length) : text.shape(shape.primaries, shape.replicas, shape.sentinels)}
   </span>
 </h3>
-{#if review.caution !== undefined}<p class="others" data-testid="review-caution">{text.caution(review.caution)}</p>{/if}
+{#if review.caution !== undefined}<p class="text-note wrap-anywhere" data-testid="review-caution">
+    {text.caution(review.caution)}
+  </p>{/if}
 {#each groups as finding, at (at)}
-  {#if finding.level === 'unjudged' && groups[at - 1]?.level !== 'unjudged'}<h4 data-testid="review-not-judged">
+  {#if finding.level === 'unjudged' && groups[at - 1]?.level !== 'unjudged'}<h4
+      class="text-body"
+      data-testid="review-not-judged"
+    >
       {text.notJudged}
     </h4>{/if}
   <FindingCard tone={TONES[finding.level]} code={finding.code}>
@@ -68,29 +73,14 @@
     </tbody>
   </DataTable>
 {/if}
-{#if others.length > 0}<p class="others">{text.others(others.join(', '))}</p>{/if}
+{#if others.length > 0}<p class="text-note wrap-anywhere">{text.others(others.join(', '))}</p>{/if}
 
 <style>
-  h3 {
-    font-size: var(--text-large);
-    overflow-wrap: anywhere;
-  }
-
   h3 span {
     margin-left: var(--space-2);
     color: var(--ink-soft);
     font-size: var(--text-body);
     font-weight: 400;
-  }
-
-  h4 {
-    font-size: var(--text-body);
-  }
-
-  .others {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-    overflow-wrap: anywhere;
   }
 
   th,

@@ -29,7 +29,7 @@
 <fieldset aria-label={text.choice}>
   {#each listings as listing, index (index)}
     {@const isOwn = listing === drills.own}
-    <label class="check" class:chosen={listing === chosen}>
+    <label class="check wrap-anywhere" class:chosen={listing === chosen}>
       <input
         type="radio"
         name="drill"
@@ -45,8 +45,10 @@
     </label>
   {/each}
 </fieldset>
-{#if chosen?.about !== undefined}<p data-testid="drill-about">{inLanguage(chosen.about, i18n.tag)}</p>{/if}
-<div class="files">
+{#if chosen?.about !== undefined}<p class="wrap-anywhere" data-testid="drill-about">
+    {inLanguage(chosen.about, i18n.tag)}
+  </p>{/if}
+<div class="flex-row flex-wrap">
   <FileButton label={text.open} testId="drill-file" onchoose={([file]) => void open(file!)} />
   {#if chosen !== undefined}
     <button
@@ -70,7 +72,7 @@
   {/if}
 </div>
 {#if drills.fileFailure !== undefined}
-  <div class="refused" data-testid="drill-file-failure">
+  <div class="wrap-anywhere" data-testid="drill-file-failure">
     <strong class="mono">{drills.fileFailure.name}</strong><Failure failure={drills.fileFailure} />
   </div>
 {/if}
@@ -100,22 +102,9 @@
     background: var(--surface);
   }
 
-  label,
-  p,
-  .refused {
-    overflow-wrap: anywhere;
-  }
-
   .chosen {
     border-color: var(--accent);
     background: var(--accent-soft);
-  }
-
-  .files {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
   }
 
   textarea {

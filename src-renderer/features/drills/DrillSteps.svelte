@@ -45,7 +45,7 @@
       data-status={status}
     >
       <StepMark number={index + 1} isDone={status === 'done'} {isNow} />
-      <div class="step">
+      <div class="stack-1 wrap-anywhere">
         <div aria-live={isNow ? 'polite' : undefined}>
           {#if action !== undefined}<strong>
               {isNow && isDue ? `${text.yourTurn}${app.messages.app.colon}` : ''}{stepActionText(action, app.messages)}
@@ -97,12 +97,6 @@
   .ahead,
   p {
     color: var(--ink-soft);
-  }
-
-  .step {
-    display: grid;
-    gap: var(--space-1);
-    overflow-wrap: anywhere;
   }
 
   .actions {

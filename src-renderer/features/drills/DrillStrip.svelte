@@ -64,7 +64,7 @@
         </p>
       {:else}
         <p>
-          <small>{text.stepOf(present + 1, steps.length)}</small>
+          <small class="text-note">{text.stepOf(present + 1, steps.length)}</small>
           <strong data-testid="drill-task">
             {due !== undefined
               ? taskOf(due)
@@ -72,10 +72,10 @@
                 ? stepActionText(step.action, app.messages)
                 : text.acting}
           </strong>
-          {#if due !== undefined}<small>{howTo(due)}</small>{/if}
+          {#if due !== undefined}<small class="text-note">{howTo(due)}</small>{/if}
         </p>
         {#if step.say !== undefined && (due !== undefined || step.action === undefined || step.checks.length === 0)}<p
-            class="say"
+            class="text-note"
           >
             {inLanguage(step.say, app.language.tag)}
           </p>{/if}
@@ -84,7 +84,7 @@
         {:else if present > 0}
           {@const { checks } = steps[present - 1]!}
           {@const met = checks.filter(({ status }) => status === 'met').length}
-          <p class="before" data-testid="drill-before">
+          <p class="flex-row-tight text-note" data-testid="drill-before">
             <HealthMark {...met === checks.length ? PASSED : MISSED} size={12} />{text.stepDone(
               present,
             )}{checks.length === 0 ? '' : `${app.messages.app.colon}${text.score(met, checks.length)}`}
@@ -134,18 +134,5 @@
 
   strong {
     margin: 0 var(--space-1);
-  }
-
-  .before {
-    display: flex;
-    gap: 6px;
-    align-items: center;
-  }
-
-  small,
-  .before,
-  .say {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 </style>

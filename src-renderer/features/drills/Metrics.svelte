@@ -11,7 +11,7 @@
 
 <dl>
   {#each figures as { id, name, value, isBad } (id)}<div>
-      <dt>{name}</dt>
+      <dt class="text-note">{name}</dt>
       <dd class:bad={isBad} data-testid="figure-{id}">{value ?? '–'}</dd>
     </div>{/each}
 </dl>
@@ -26,11 +26,6 @@
   div {
     display: flex;
     flex-direction: column-reverse;
-  }
-
-  dt {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 
   dd {

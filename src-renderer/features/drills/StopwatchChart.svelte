@@ -31,7 +31,7 @@
   ]}
 />
 <table data-testid="stopwatch">
-  <thead>
+  <thead class="text-note">
     <tr>
       <th scope="col">{text.stage}</th>
       <td class="track" aria-hidden="true">
@@ -47,7 +47,7 @@
       {@const atMs = reading.marksMs[mark]}
       {@const verdict = verdictOf(reading, mark)}
       <tr class:off={verdict === 'early' || verdict === 'late'} data-testid="mark-{mark}" data-ms={atMs}>
-        <th scope="row"><strong>{text.marks[mark]}</strong><small>{text.hints[mark]}</small></th>
+        <th scope="row"><strong>{text.marks[mark]}</strong><small class="text-note">{text.hints[mark]}</small></th>
         <td class="track" aria-hidden="true">
           {#each ticks as tickMs (tickMs)}<i class="rule" style:left={at(tickMs)}></i>{/each}
           <i class="span" style:left={at(leastMs)} style:width={at(mostMs - leastMs)}></i>
@@ -56,9 +56,11 @@
         <td class="number">
           <strong>
             {atMs === undefined ? '–' : formatMs(atMs)}
-          </strong>{#if verdict === 'early' || verdict === 'late'}<small>{text.verdicts[verdict]}</small>{/if}
+          </strong>{#if verdict === 'early' || verdict === 'late'}<small class="text-note">
+              {text.verdicts[verdict]}
+            </small>{/if}
         </td>
-        <td class="number soft">{formatCount(Math.round(leastMs))}–{formatMs(mostMs)}</td>
+        <td class="number soft text-note">{formatCount(Math.round(leastMs))}–{formatMs(mostMs)}</td>
       </tr>
     {/each}
   </tbody>
@@ -77,13 +79,6 @@
     font-weight: 400;
     text-align: left;
     white-space: nowrap;
-  }
-
-  thead,
-  small,
-  .soft {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 
   small {

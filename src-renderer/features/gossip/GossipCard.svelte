@@ -8,7 +8,7 @@
 
 <section aria-labelledby={id} data-testid={testId}>
   <div class="head">
-    <h2 {id}>{heading}</h2>
+    <h2 class="text-large" {id}>{heading}</h2>
     {@render tools?.()}
   </div>
   {@render children()}
@@ -30,9 +30,5 @@
     flex-wrap: wrap;
     align-items: center;
     gap: var(--space-2) var(--space-4);
-  }
-
-  h2 {
-    font-size: var(--text-large);
   }
 </style>

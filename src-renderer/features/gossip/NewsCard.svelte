@@ -38,7 +38,7 @@
   {/snippet}
   {#if picture.dropped > 0}<p class="problem">{text.dropped(formatCount(picture.dropped))}</p>{/if}
   {#if kinds.length === 0}
-    <p class="none">{text.none} {picture.playback === undefined ? text.noneLive : ''}</p>
+    <p class="text-soft">{text.none} {picture.playback === undefined ? text.noneLive : ''}</p>
   {:else}
     <div class="both">
       <div class="side">
@@ -80,10 +80,6 @@
 </GossipCard>
 
 <style>
-  .none {
-    color: var(--ink-soft);
-  }
-
   /* One height for all news, so that what is below stays in its place. */
   .both {
     display: grid;

@@ -23,7 +23,7 @@
   }
 </script>
 
-<div role="group" aria-label={text.makeNews}>
+<div class="flex-row-tight" role="group" aria-label={text.makeNews}>
   <span>{text.makeNews}</span>
   <select
     class="input"
@@ -54,12 +54,6 @@
 </div>
 
 <style>
-  div {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-  }
-
   span {
     color: var(--ink-soft);
     font-size: var(--text-small);

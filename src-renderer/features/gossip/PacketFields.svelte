@@ -20,7 +20,7 @@
 </script>
 
 <div class="packet" data-testid="gossip-packet">
-  <h3>
+  <h3 class="text-body text-strong">
     <span style:color="var(--{PACKET_TONES[packet.type]})">{PACKET_NAMES[packet.type]}</span>
     {packet.from ?? '?'} → {packet.to}
     {#if packet.about !== undefined}· {text.about(packet.about)}{/if}
@@ -42,7 +42,7 @@
   {/if}
   {#if packet.lines.length > 0}
     {@const columns = text.lineColumns}
-    <h4>{text.lines}</h4>
+    <h4 class="text-body text-strong">{text.lines}</h4>
     <DataTable padding="3px 8px" data-testid="gossip-lines">
       <thead>
         <tr>
@@ -65,7 +65,7 @@
     </DataTable>
   {/if}
   {#if packet.fields.length > 0}
-    <h4>{text.header}</h4>
+    <h4 class="text-body text-strong">{text.header}</h4>
     <DataTable padding="3px 8px">
       <thead>
         <tr>
@@ -100,12 +100,6 @@
     grid-template-columns: minmax(0, 1fr);
     gap: 6px;
     container: packet / inline-size;
-  }
-
-  h3,
-  h4 {
-    font-size: var(--text-body);
-    font-weight: 600;
   }
 
   h3 .faint {

@@ -25,7 +25,7 @@
   }
 </script>
 
-<section aria-label={text.faults} data-testid="gossip-plan">
+<section class="stack-1" aria-label={text.faults} data-testid="gossip-plan">
   <div class="line">
     <strong>
       {text.summary(
@@ -35,7 +35,7 @@
         plan.seed,
       )}
     </strong>
-    <label>
+    <label class="text-note">
       <span data-testid="gossip-phase">{text.phases[phase]}</span>{#if phase !== 'over'}<JobProgress
           label={text.phases[phase]}
           share={playback?.progress ?? 0}
@@ -65,7 +65,7 @@
       </button>
     </div>
   </div>
-  {#if plan.about !== ''}<p class="about">{plan.about}</p>{/if}
+  {#if plan.about !== ''}<p class="about text-note">{plan.about}</p>{/if}
   {#if playback?.problem !== undefined}<p class="problem" role="alert">
       {text.ended(i18n.messages.render(playback.problem))}
     </p>{/if}
@@ -86,11 +86,6 @@
 </section>
 
 <style>
-  section {
-    display: grid;
-    gap: var(--space-1);
-  }
-
   .line,
   label,
   ol {
@@ -103,12 +98,6 @@
   strong {
     margin-right: var(--space-2);
     font-weight: 600;
-  }
-
-  label,
-  .about {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 
   .about {

@@ -40,13 +40,13 @@
 
 <div class="setup">
   <div class="lead">
-    <p><WithTerms text={text.lead} /></p>
+    <p class="text-soft"><WithTerms text={text.lead} /></p>
     <label class="check">
       <input type="checkbox" data-testid="gossip-start-paused" bind:checked={form.isPaused} />{text.startPaused}
     </label>
   </div>
   <GossipCard heading={text.seedTitle} testId="gossip-seed-card">
-    <p>{text.seedHint}</p>
+    <p class="text-soft">{text.seedHint}</p>
     <form onsubmit={playSeed}>
       <NumberField
         label={text.seed}
@@ -69,7 +69,7 @@
     </form>
   </GossipCard>
   <GossipCard heading={text.largeTitle} testId="gossip-large-card">
-    <p>{text.largeHint}</p>
+    <p class="text-soft">{text.largeHint}</p>
     <form onsubmit={playLarge}>
       <NumberField
         label={text.nodes}
@@ -110,7 +110,7 @@
   <div class="file">
     <GossipCard heading={text.fileTitle} testId="gossip-file-card">
       <div class="lead">
-        <p>{text.fileHint}</p>
+        <p class="text-soft">{text.fileHint}</p>
         <FileButton label={text.open} testId="gossip-file" onchoose={open} />
       </div>
     </GossipCard>
@@ -138,10 +138,6 @@
     align-items: center;
     justify-content: space-between;
     gap: var(--space-2);
-  }
-
-  p {
-    color: var(--ink-soft);
   }
 
   form {

@@ -20,7 +20,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="spread" data-testid="gossip-spread" role="group" tabindex="0" aria-label={text.table}>
   <div class="head">
-    <h3>{text.says[spread.kind](spread.about, spread.primary ?? '')}</h3>
+    <h3 class="text-body">{text.says[spread.kind](spread.about, spread.primary ?? '')}</h3>
     <p data-testid="gossip-reach">
       {text.reach(
         formatCount(spread.known),
@@ -29,7 +29,7 @@
       )}{#if half !== undefined}&nbsp;· {text.half(formatDuration(half.afterMs))}{/if}
     </p>
   </div>
-  <p class="lesson"><WithTerms text={text.lessons[spread.kind]} /></p>
+  <p class="text-note"><WithTerms text={text.lessons[spread.kind]} /></p>
   <SpreadPicture {spread} />
   <DataTable padding="3px 8px">
     <thead>
@@ -57,7 +57,7 @@
       {unaware.slice(0, most).join(' ')}{unaware.length > most ? ' …' : ''}
     </p>{/if}
   {#if Math.max(learners.length, unaware.length) > most}
-    <button type="button" class="button" onclick={() => (wholeId = spread.newsId)}>
+    <button type="button" class="button self-start" onclick={() => (wholeId = spread.newsId)}>
       {text.showAll(formatCount(spread.audience))}
     </button>
   {/if}
@@ -80,15 +80,6 @@
     gap: 0 var(--space-3);
   }
 
-  h3 {
-    font-size: var(--text-body);
-  }
-
-  .lesson {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-  }
-
   .link {
     padding: 0;
     border: 0;
@@ -99,9 +90,5 @@
 
   .link:hover {
     text-decoration: underline;
-  }
-
-  .button {
-    justify-self: start;
   }
 </style>

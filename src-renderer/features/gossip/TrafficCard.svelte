@@ -67,7 +67,7 @@
       </DataTable>
     {/if}
   </div>
-  {#if predicted !== undefined}<p class="lesson">{text.lesson(formatRate(predicted.leastBytesPerS))}</p>{/if}
+  {#if predicted !== undefined}<p class="text-note">{text.lesson(formatRate(predicted.leastBytesPerS))}</p>{/if}
 </GossipCard>
 
 <style>
@@ -93,10 +93,5 @@
 
   code span {
     white-space: nowrap;
-  }
-
-  .lesson {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 </style>

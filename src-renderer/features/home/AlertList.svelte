@@ -26,7 +26,7 @@
   }
 </script>
 
-<ul aria-label={text.alertsOf(connection.name)}>
+<ul class="stack-1" aria-label={text.alertsOf(connection.name)}>
   {#each alerts.slice(0, shownCount) as alert, index (index)}
     <li>
       <button
@@ -52,11 +52,6 @@
 </ul>
 
 <style>
-  ul {
-    display: grid;
-    gap: var(--space-1);
-  }
-
   .alert {
     display: flex;
     align-items: center;

@@ -60,7 +60,7 @@
 <dl>
   {#each figures as figure (figure.id)}
     <div>
-      <dt><WithTerms text={text.figures[figure.id]} /></dt>
+      <dt class="text-faint text-small"><WithTerms text={text.figures[figure.id]} /></dt>
       <dd
         data-testid="home-{figure.id}"
         class:unknown={figure.value === undefined}
@@ -71,7 +71,7 @@
     </div>
   {/each}
   <div class="operations">
-    <dt>{text.figures.operations}</dt>
+    <dt class="text-faint text-small">{text.figures.operations}</dt>
     <dd class:unknown={glance?.opsPerS === undefined}>
       <span data-testid="home-operations">{counted(glance?.opsPerS) ?? i18n.messages.app.unknown}</span>
       {#if trail !== undefined}
@@ -82,7 +82,10 @@
     </dd>
   </div>
 </dl>
-{#if glance !== undefined && glance.answeredCount < glance.nodeCount}<p data-testid="home-partial">
+{#if glance !== undefined && glance.answeredCount < glance.nodeCount}<p
+    class="text-faint text-small"
+    data-testid="home-partial"
+  >
     {text.partial(glance.answeredCount, glance.nodeCount)}
   </p>{/if}
 
@@ -91,12 +94,6 @@
     display: grid;
     grid-template-columns: repeat(3, minmax(0, 1fr));
     gap: var(--space-3);
-  }
-
-  dt,
-  p {
-    color: var(--ink-faint);
-    font-size: var(--text-small);
   }
 
   dd {

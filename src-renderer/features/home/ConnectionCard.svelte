@@ -57,7 +57,7 @@
 
 <li data-testid="home-card" data-health={health} style:--edge={edge}>
   <header>
-    <h3>
+    <h3 class="text-large">
       <button
         type="button"
         data-testid="home-open"
@@ -96,10 +96,6 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
     gap: 2px var(--space-3);
-  }
-
-  h3 {
-    font-size: var(--text-large);
   }
 
   button {

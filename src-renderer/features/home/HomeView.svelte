@@ -24,7 +24,7 @@
 
 <div class="scroll" data-testid="home">
   <div class="page">
-    <header>
+    <header class="flex-row flex-wrap">
       <h2>{text.heading}</h2>
       <button
         type="button"
@@ -38,11 +38,11 @@
     </header>
     {#if sandboxes.starting}<StartProgress progress={sandboxes.progress} />{/if}
     {#if connections.list.length > 0}
-      <ul class="open">
+      <ul class="open stack-4">
         {#each connections.list as connection (connection.connectionId)}<ConnectionCard {connection} />{/each}
       </ul>
     {:else if app.loaded && !sandboxes.starting}
-      <div class="none">
+      <div class="none flex-row flex-wrap">
         <p>{text.none}</p>
         <button type="button" class="button primary" onclick={() => void app.startSandbox()}>
           <Icon name="play" size={14} />{app.messages.start.button}
@@ -56,7 +56,7 @@
     {#if unopened.length + connections.resting.length > 0}
       <section>
         <h3 class="eyebrow">{text.notOpen}</h3>
-        <ul class="resting">
+        <ul class="resting stack-4">
           {#each connections.resting as { profileId, name, seeds, environment } (profileId)}
             {@const address = displayAddress(seeds[0]!)}
             <RestingCard
@@ -106,22 +106,9 @@
     padding: var(--space-4) var(--space-5) var(--space-5);
   }
 
-  header,
-  .none {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-  }
-
   h2 {
     flex: 1;
     font-size: var(--text-title);
-  }
-
-  ul {
-    display: grid;
-    gap: var(--space-4);
   }
 
   .open {

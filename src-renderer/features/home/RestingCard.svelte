@@ -26,7 +26,7 @@
   <HealthMark tone="muted" shape="question" />
   <span class="words">
     <strong class="truncate" title={name}>{name}</strong>
-    <small class="truncate" title={note}>
+    <small class="truncate text-note" title={note}>
       {#if environment !== 'none'}<b style:color="var(--environment-{environment})">
           {i18n.messages.rail.environments[environment]}
         </b>&nbsp;·&nbsp;{/if}{note}
@@ -58,10 +58,5 @@
     display: grid;
     flex: 1;
     min-width: 0;
-  }
-
-  small {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 </style>

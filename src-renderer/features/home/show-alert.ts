@@ -18,7 +18,7 @@ export function showAlert({ kind, node }: Alert, connectionId: string, app: App)
   app.timeLine.goLive()
   const page = METRIC_PAGES[kind]
   if (page !== undefined) {
-    app.figures.page = page
+    app.metrics.page = page
     layout.view = 'figures'
   } else if (kind === 'slots-uncovered') {
     layout.view = 'slots'

@@ -56,7 +56,7 @@
 
 <svelte:window onkeydown={focusSearch} />
 
-<div class="browse">
+<div class="full-column">
   <form
     role="search"
     bind:this={form}
@@ -72,7 +72,7 @@
     <button type="submit" class="button" data-testid="keys-search" disabled={typed === undefined}>{text.search}</button>
   </form>
   <div class="panes">
-    <div class="list">
+    <div class="list full-column">
       {#if results !== undefined}
         {#key results}<KeyList {connection} {results} onnew={() => (isMaking = true)} />{/key}
       {/if}
@@ -120,13 +120,6 @@
 {/if}
 
 <style>
-  .browse,
-  .list {
-    display: flex;
-    flex-direction: column;
-    height: 100%;
-  }
-
   form,
   .foot {
     display: flex;

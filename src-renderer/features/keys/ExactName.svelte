@@ -18,7 +18,7 @@
 {#if exact}
   <p role="status" data-testid="keys-exact-name">
     {words.exactName}
-    <button type="button" class="button" data-testid="keys-only-name" onclick={() => choose(exact)}>
+    <button type="button" class="button flex-fixed" data-testid="keys-only-name" onclick={() => choose(exact)}>
       {words.onlyExactName}
     </button>
   </p>
@@ -35,9 +35,5 @@
     border-bottom: 1px solid var(--line);
     background: var(--warn-soft);
     font-size: var(--text-small);
-  }
-
-  button {
-    flex: none;
   }
 </style>

@@ -18,11 +18,5 @@
 
 <span>
   {#if filter.pattern === ''}{text.allKeys}{:else}{text.matching}
-    <code><bdi>{filter.pattern}</bdi></code>{/if}{conditions}
+    <code class="wrap-anywhere"><bdi>{filter.pattern}</bdi></code>{/if}{conditions}
 </span>
-
-<style>
-  code {
-    overflow-wrap: anywhere;
-  }
-</style>

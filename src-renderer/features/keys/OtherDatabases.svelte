@@ -17,13 +17,7 @@
 </script>
 
 {#if others.length > 0}
-  <p data-testid="other-databases">{text[words](sizes.join(', '))}</p>
+  <p class="text-warn" data-testid="other-databases">{text[words](sizes.join(', '))}</p>
 {:else if words === 'notIncluded' && databases.value?.isCounted === false && databases.value.count !== 1}
-  <p data-testid="other-databases">{text.notCounted}</p>
+  <p class="text-warn" data-testid="other-databases">{text.notCounted}</p>
 {/if}
-
-<style>
-  p {
-    color: var(--warn);
-  }
-</style>

@@ -21,14 +21,14 @@
 {#if address.keyspace.fromReplica === true}
   <p role="status" data-testid="keys-replica">
     {replicas.length > 0 || destination.value === undefined ? text.readingReplica(listOf(replicas)) : text.noReplica}
-    <button type="button" class="button" data-testid="keys-read-primary" onclick={() => choose(false)}>
+    <button type="button" class="button flex-fixed" data-testid="keys-read-primary" onclick={() => choose(false)}>
       {text.readPrimary}
     </button>
   </p>
 {:else if downPrimaries.length > 0}
   <p role="status" data-testid="keys-replica">
     {text.primaryDown(listOf(downPrimaries))}
-    <button type="button" class="button" data-testid="keys-read-replica" onclick={() => choose(true)}>
+    <button type="button" class="button flex-fixed" data-testid="keys-read-replica" onclick={() => choose(true)}>
       {text.readReplica}
     </button>
   </p>
@@ -44,9 +44,5 @@
     padding: 6px var(--space-3);
     border-bottom: 1px solid var(--line);
     background: var(--warn-soft);
-  }
-
-  button {
-    flex: none;
   }
 </style>

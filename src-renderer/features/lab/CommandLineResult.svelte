@@ -28,7 +28,7 @@
       {#if word.slot === undefined}<code>{word.text}</code>{:else}
         {@const shard = topology === undefined ? undefined : shardOfSlot(topology, word.slot)}
         <span class="key" style:--shard={shardColor(shard?.colorIndex)}>
-          <code>{word.text}</code><small>{word.slot}</small>{#if shard}<ShardBadge
+          <code>{word.text}</code><small class="text-note">{word.slot}</small>{#if shard}<ShardBadge
               letter={shard.letter}
               colorIndex={shard.colorIndex}
             />{/if}
@@ -86,11 +86,6 @@
 
   .key code {
     font-weight: 600;
-  }
-
-  small {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 
   .verdict {

@@ -54,14 +54,8 @@
           {text.example}
         </button>
       </div>{/if}
-    {#if lines.length > MAX_LINES}<p class="limit">{text.tooMany(MAX_LINES)}</p>{/if}
+    {#if lines.length > MAX_LINES}<p class="text-warn">{text.tooMany(MAX_LINES)}</p>{/if}
   {/snippet}
   {#if failure}<Failure {failure} />{/if}
   {#each answers as answer, index (index)}<CommandLineResult {answer} topology={app.topology} />{/each}
 </LabSheet>
-
-<style>
-  .limit {
-    color: var(--warn);
-  }
-</style>

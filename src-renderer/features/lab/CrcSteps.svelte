@@ -33,7 +33,7 @@
 </script>
 
 {#if walk}
-  <div class="walk" data-testid="crc-steps">
+  <div class="stack-2" data-testid="crc-steps">
     <p>{text.tagRules[walk.tagRule]}</p>
     <p>{text.stepsLead}</p>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -52,7 +52,7 @@
               <td><b>{letterOf(step.byte)}</b> {hex(step.byte, 2)}</td>
               <td>{hex(step.before, 4)}</td>
               <td>{hex(step.after, 4)}</td>
-              <td class="bits"><s>{after.lost}</s> {after.kept}</td>
+              <td class="bits"><s class="text-faint">{after.lost}</s> {after.kept}</td>
             </tr>
           {/each}
         </tbody>
@@ -64,11 +64,6 @@
 {/if}
 
 <style>
-  .walk {
-    display: grid;
-    gap: var(--space-2);
-  }
-
   p {
     color: var(--ink-soft);
     font-size: var(--text-small);
@@ -98,10 +93,6 @@
 
   b {
     color: var(--accent-strong);
-  }
-
-  s {
-    color: var(--ink-faint);
   }
 
   .last td {

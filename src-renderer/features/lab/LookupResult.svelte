@@ -45,16 +45,20 @@
   </header>
   <div class="steps">
     <span class="step">
-      <small>{text.stepHashed}</small><code class="truncate" title={hashed}>
+      <small class="text-faint text-small">{text.stepHashed}</small><code class="truncate" title={hashed}>
         {hashed === '' ? text.emptyName : hashed}
       </code>
     </span>
     <span class="sign" aria-hidden="true">→</span>
     <span class="step">
-      <small>CRC16</small><code>0x{answer.crc16.toString(16).toUpperCase().padStart(4, '0')} = {answer.crc16}</code>
+      <small class="text-faint text-small">CRC16</small><code>
+        0x{answer.crc16.toString(16).toUpperCase().padStart(4, '0')} = {answer.crc16}
+      </code>
     </span>
     <code class="sign">mod {SLOT_COUNT} =</code>
-    <span class="step slot"><small>{text.stepSlot}</small><code data-testid="lookup-slot">{answer.slot}</code></span>
+    <span class="step slot">
+      <small class="text-faint text-small">{text.stepSlot}</small><code data-testid="lookup-slot">{answer.slot}</code>
+    </span>
   </div>
   <svg class="strip" height="6" preserveAspectRatio="none" viewBox="0 0 16384 6" aria-hidden="true">
     <rect class="track" width="16384" height="6" />
@@ -67,7 +71,7 @@
     <rect class="here" x={Math.max(0, answer.slot - 40)} width="80" height="6" />
   </svg>
   <div class="foot">
-    <p>{answer.tag === undefined ? text.wholeKey : text.tagNote(answer.tag.text)}</p>
+    <p class="text-note">{answer.tag === undefined ? text.wholeKey : text.tagNote(answer.tag.text)}</p>
     {#if connected}<button type="button" class="icon-button" data-testid="lookup-to-map" onclick={toMap}>
         {i18n.messages.slots.toMap}
       </button>{/if}
@@ -130,11 +134,6 @@
     max-width: 220px;
   }
 
-  small {
-    color: var(--ink-faint);
-    font-size: var(--text-small);
-  }
-
   .sign {
     color: var(--ink-faint);
   }
@@ -174,10 +173,5 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 0 var(--space-2);
-  }
-
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 </style>

@@ -50,7 +50,7 @@
     {:else}
       <ShellCommand {command} />
     {/if}
-    {#if lookup.keys.length > MAX_KEYS}<p class="limit">{text.tooMany(MAX_KEYS)}</p>{/if}
+    {#if lookup.keys.length > MAX_KEYS}<p class="text-warn">{text.tooMany(MAX_KEYS)}</p>{/if}
   {/snippet}
   {#if lookup.failure}<Failure failure={lookup.failure} />{/if}
   <Verdict {verdict} onuse={(keys) => (lookup.text = keys.join('\n'))} />
@@ -62,10 +62,6 @@
 </LabSheet>
 
 <style>
-  .limit {
-    color: var(--warn);
-  }
-
   ul {
     display: grid;
     gap: var(--space-3);

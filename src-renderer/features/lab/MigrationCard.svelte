@@ -49,7 +49,7 @@
 </script>
 
 <article>
-  <h3>{text.migration}</h3>
+  <h3 class="text-body">{text.migration}</h3>
   {#if connection.sandboxId === undefined}
     <p class="note">{text.sandboxOnly}</p>
   {:else}
@@ -124,10 +124,6 @@
     border: 1px solid var(--line);
     border-radius: var(--radius);
     background: var(--surface-raised);
-  }
-
-  h3 {
-    font-size: var(--text-body);
   }
 
   .note {

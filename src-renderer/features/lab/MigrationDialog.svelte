@@ -31,13 +31,13 @@
   testId="migration-dialog"
   {onclose}
 >
-  <p>{text.confirmLead}</p>
+  <p class="text-soft">{text.confirmLead}</p>
   <ol>
     {#each commands as { node, command }, index (index)}<li>
-        <small>{displayAddress(node)}</small><code>{command}</code>
+        <small class="text-faint text-small">{displayAddress(node)}</small><code>{command}</code>
       </li>{/each}
   </ol>
-  <footer>
+  <footer class="button-row">
     <button type="button" class="button" onclick={onclose}>{i18n.messages.app.cancel}</button>
     <button type="button" class="button primary" data-testid="migration-confirm" onclick={confirm}>
       {text.confirm}
@@ -46,10 +46,6 @@
 </Dialog>
 
 <style>
-  p {
-    color: var(--ink-soft);
-  }
-
   ol {
     display: grid;
     gap: 6px;
@@ -64,16 +60,5 @@
   li {
     display: grid;
     overflow-wrap: anywhere;
-  }
-
-  small {
-    color: var(--ink-faint);
-    font-size: var(--text-small);
-  }
-
-  footer {
-    display: flex;
-    gap: var(--space-2);
-    justify-content: flex-end;
   }
 </style>

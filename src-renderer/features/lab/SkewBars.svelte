@@ -28,7 +28,9 @@
               y2="14"
             />{/if}
         </svg>
-        <span class="count">{formatCount(bar.count)} · {Math.round((100 * bar.count) / Math.max(1, total))}%</span>
+        <span class="count no-wrap">
+          {formatCount(bar.count)} · {Math.round((100 * bar.count) / Math.max(1, total))}%
+        </span>
         <span class="note">{bar.note ?? ''}</span>
       </li>
     {/each}
@@ -65,10 +67,6 @@
   line {
     stroke: var(--ink);
     stroke-width: 2;
-  }
-
-  .count {
-    white-space: nowrap;
   }
 
   .note {

@@ -70,7 +70,9 @@
   </div>
   {#if lab.table}
     <p data-testid="table-wrong">
-      <b class:wrong={wrongCount > 0}>{wrongCount === 0 ? text.right : text.wrong(formatCount(wrongCount))}</b>
+      <b class="text-ok" class:wrong={wrongCount > 0}>
+        {wrongCount === 0 ? text.right : text.wrong(formatCount(wrongCount))}
+      </b>
       {#if lab.table.learnedCount > 0}<span>{text.learned(lab.table.learnedCount)}</span>{/if}
     </p>
     {#if lab.table.making === 'fresh'}<p class="note">{text.keepsOld}</p>{/if}
@@ -119,10 +121,6 @@
   p {
     display: flex;
     gap: var(--space-3);
-  }
-
-  b {
-    color: var(--ok);
   }
 
   b.wrong {

@@ -93,7 +93,7 @@
     <dl>
       {#each [[skew.keyCount, text.keys], [skew.slotCount, text.slots], [skew.taggedCount, text.tagged], [skew.tagCount, text.tags]] as const as [count, name] (name)}
         <div>
-          <dt>{name}</dt>
+          <dt class="text-note">{name}</dt>
           <dd>{formatCount(count)}</dd>
         </div>
       {/each}
@@ -176,11 +176,6 @@
     flex-direction: row-reverse;
     gap: 6px;
     align-items: baseline;
-  }
-
-  dt {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 
   dd {

@@ -31,16 +31,16 @@
       <dl>
         {#each found as term (term)}
           <div data-testid="glossary-entry" data-term={term}>
-            <dt>{i18n.messages.terms[term].name}</dt>
+            <dt class="text-strong">{i18n.messages.terms[term].name}</dt>
             <dd>
-              {#each i18n.messages.terms[term].meaning as paragraph (paragraph)}<p>{paragraph}</p>{/each}<TermSource
-                {term}
-              />
+              {#each i18n.messages.terms[term].meaning as paragraph (paragraph)}<p class="text-soft">
+                  {paragraph}
+                </p>{/each}<TermSource {term} />
             </dd>
           </div>
         {/each}
       </dl>
-      {#if found.length === 0}<p>{text.none}</p>{/if}
+      {#if found.length === 0}<p class="text-soft">{text.none}</p>{/if}
     </div>
   {/key}
 </Dialog>
@@ -57,14 +57,6 @@
     gap: var(--space-4);
     padding: var(--space-3) var(--space-2) var(--space-3) 0;
     border-top: 1px solid var(--line);
-  }
-
-  dt {
-    font-weight: 600;
-  }
-
-  p {
-    color: var(--ink-soft);
   }
 
   p + p {

@@ -59,8 +59,8 @@ const SHOW: Readonly<Record<TourStep, (app: App, connection: ConnectionInfo) => 
     layout.view = 'keys'
     keys.show(TOUR_KEY)
   },
-  figures: ({ layout, figures }) => {
-    figures.page = 'charts'
+  figures: ({ layout, metrics }) => {
+    metrics.page = 'charts'
     layout.view = 'figures'
   },
   drills: ({ layout, drills }) => {

@@ -11,13 +11,13 @@
   import Remark from './Remark.svelte'
   import Silences from './Silences.svelte'
   import ValuesTable from './ValuesTable.svelte'
-  import { getFigures } from './metrics.svelte.ts'
+  import { getMetrics } from './metrics.svelte.ts'
 
   const { connection }: { connection: ConnectionInfo } = $props()
   const i18n = getLanguage()
-  const figures = getFigures()
+  const metrics = getMetrics()
   const text = $derived(i18n.messages.figures.charts)
-  const charts = figures.chartsOf(untrack(() => connection.connectionId))
+  const charts = metrics.chartsOf(untrack(() => connection.connectionId))
   const sharesProcess = $derived(charts.listed.some((watched) => watched.sharesProcess))
   const lastIndex = $derived(charts.rounds.length - 1)
   const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve))
@@ -34,7 +34,7 @@
   {#if charts.failure}<Failure failure={charts.failure} />{/if}
   {#if charts.round}
     <div class="content">
-      <div class="bar">
+      <div class="bar flex-wrap">
         <div class="segmented" role="group" aria-label={text.span}>
           {#each SPANS_MS as spanMs (spanMs)}<button
               type="button"
@@ -115,10 +115,6 @@
     display: flex;
     align-items: center;
     gap: var(--space-2) var(--space-3);
-  }
-
-  .bar {
-    flex-wrap: wrap;
   }
 
   label {

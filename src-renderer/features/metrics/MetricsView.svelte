@@ -3,7 +3,7 @@
   import PageSwitch from '../../ui/PageSwitch.svelte'
   import { getLayout } from '../../app/layout.svelte.ts'
   import { getLanguage } from '../../i18n/language.svelte.ts'
-  import { METRIC_PAGES, getFigures } from './metrics.svelte.ts'
+  import { METRIC_PAGES, getMetrics } from './metrics.svelte.ts'
   import MonitorPage from './listening/MonitorPage.svelte'
   import PubSubPage from './listening/PubSubPage.svelte'
   import MemoryPage from '../keys/sizes/MemoryPage.svelte'
@@ -16,7 +16,7 @@
   import SlowLogPage from './SlowLogPage.svelte'
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const figures = getFigures()
+  const metrics = getMetrics()
   const layout = getLayout()
   const i18n = getLanguage()
 
@@ -31,30 +31,30 @@
   label={i18n.messages.tabs.figures}
   pages={METRIC_PAGES}
   names={i18n.messages.figures.pages}
-  selected={figures.page}
+  selected={metrics.page}
   testId="figures-page"
-  onselect={(page) => (figures.page = page)}
+  onselect={(page) => (metrics.page = page)}
 >
   {#key connection.connectionId}
-    {#if figures.page === 'charts'}
+    {#if metrics.page === 'charts'}
       <ChartsPage {connection} />
-    {:else if figures.page === 'slow'}
+    {:else if metrics.page === 'slow'}
       <SlowLogPage {connection} />
-    {:else if figures.page === 'latency'}
+    {:else if metrics.page === 'latency'}
       <LatencyPage {connection} />
-    {:else if figures.page === 'clients'}
+    {:else if metrics.page === 'clients'}
       <ClientsPage {connection} />
-    {:else if figures.page === 'commands'}
+    {:else if metrics.page === 'commands'}
       <CommandsPage {connection} />
-    {:else if figures.page === 'big'}
+    {:else if metrics.page === 'big'}
       <BigCommandsPage {connection} />
-    {:else if figures.page === 'differences'}
+    {:else if metrics.page === 'differences'}
       <DifferencesPage {connection} />
-    {:else if figures.page === 'memory'}
+    {:else if metrics.page === 'memory'}
       <MemoryPage {connection} />
-    {:else if figures.page === 'pubsub'}
+    {:else if metrics.page === 'pubsub'}
       <PubSubPage {connection} />
-    {:else if figures.page === 'monitor'}
+    {:else if metrics.page === 'monitor'}
       <MonitorPage {connection} />
     {/if}
   {/key}

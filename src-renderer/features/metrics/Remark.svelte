@@ -18,7 +18,7 @@
   const i18n = getLanguage()
 </script>
 
-<div class="remark" class:warning={isWarning} data-testid={testId}>
+<div class="text-note wrap-anywhere" class:warning={isWarning} data-testid={testId}>
   <p>
     <span>
       {#if isWarning}<Icon name="alert" size={14} />{/if}{text}
@@ -34,12 +34,6 @@
 </div>
 
 <style>
-  .remark {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-    overflow-wrap: anywhere;
-  }
-
   .warning {
     padding: 6px var(--space-3);
     border-radius: var(--radius);

@@ -19,7 +19,7 @@
     type Order,
   } from './metric-table.ts'
   import { getLanguage } from '../../i18n/language.svelte.ts'
-  import { type MetricPage, getFigures } from './metrics.svelte.ts'
+  import { type MetricPage, getMetrics } from './metrics.svelte.ts'
   import MetricTable from './MetricTable.svelte'
   import Remark from './Remark.svelte'
   import Silences from './Silences.svelte'
@@ -46,7 +46,7 @@
   }
   const { page, ask, read, columns, sortedBy, groupOf, isSearched = false, tools, remarks }: Props = $props()
   const i18n = getLanguage()
-  const figures = getFigures()
+  const metrics = getMetrics()
   const text = $derived(i18n.messages.figures.table)
   const TYPING_MS = 400
   let result = $state.raw<Result<A>>()
@@ -85,7 +85,7 @@
 
   function save() {
     const words = i18n.messages.figures.sheet
-    void figures.save(`figures-${page}`, [
+    void metrics.save(`figures-${page}`, [
       sheetHeading(columns, words),
       ...sortedRows(rows, columns, order).map((row) => sheetRow(row, columns, words)),
       ...(answer?.silences ?? []).map((silence) =>
@@ -97,7 +97,7 @@
 </script>
 
 <section aria-label={i18n.messages.figures.pages[page]} aria-busy={isAsking} data-testid="figures-{page}">
-  <div class="bar">
+  <div class="bar flex-row flex-wrap">
     <input
       class="input"
       type="search"
@@ -121,7 +121,7 @@
         </option>{/each}
     </select>
     {#if answer}{@render tools?.(answer)}{/if}
-    <div class="end">
+    <div class="end flex-row flex-wrap">
       <span role="status" data-testid="figures-taken">
         {isAsking
           ? text.asking
@@ -136,7 +136,7 @@
         type="button"
         class="button"
         data-testid="figures-save"
-        disabled={answer === undefined || figures.isSaving}
+        disabled={answer === undefined || metrics.isSaving}
         onclick={save}
       >
         <Icon name="disk" size={14} />{text.save}
@@ -181,14 +181,6 @@
     height: 100%;
     padding: var(--space-3) var(--space-4);
     overflow-y: auto;
-  }
-
-  .bar,
-  .end {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
   }
 
   .input {

@@ -64,7 +64,7 @@
 
   function save(name: string, rounds: readonly KeptRound[]) {
     // Only the present limit is known, which says nothing about the past.
-    void app.figures.save(
+    void app.metrics.save(
       name,
       sheetOf(
         rounds,
@@ -80,7 +80,7 @@
 </script>
 
 <div class="heading">
-  <h2 data-testid="figures-moment">{text.valuesAt(formatTimeOfDay(charts.round?.atMs ?? 0))}</h2>
+  <h2 class="text-body" data-testid="figures-moment">{text.valuesAt(formatTimeOfDay(charts.round?.atMs ?? 0))}</h2>
   {#if charts.pinnedMs !== undefined}<button
       type="button"
       class="icon-button"
@@ -107,7 +107,7 @@
     type="button"
     class="icon-button"
     data-testid="figures-save"
-    disabled={app.figures.isSaving}
+    disabled={app.metrics.isSaving}
     onclick={() => save('figures', charts.round ? [charts.round] : [])}
   >
     <Icon name="disk" size={14} />{table.save}
@@ -116,10 +116,10 @@
     type="button"
     class="icon-button"
     data-testid="figures-save-history"
-    disabled={app.figures.isSaving}
+    disabled={app.metrics.isSaving}
     onclick={() => save('figures-history', charts.rounds)}
   >
-    <Icon name={app.figures.isSaving ? 'hourglass' : 'disk'} size={14} />{text.saveHistory}
+    <Icon name={app.metrics.isSaving ? 'hourglass' : 'disk'} size={14} />{text.saveHistory}
   </button>
 </div>
 <MetricTable
@@ -148,10 +148,6 @@
     align-items: center;
     gap: var(--space-1);
     margin-bottom: calc(-1 * var(--space-1));
-  }
-
-  h2 {
-    font-size: var(--text-body);
   }
 
   .gap {

@@ -21,7 +21,7 @@ export type MetricPage = (typeof METRIC_PAGES)[number]
 
 const ROWS_A_CALL = 200
 
-export class Figures {
+export class Metrics {
   page = $state<MetricPage>('charts')
   isSaving = $state(false)
   readonly #around: FeatureContext
@@ -69,4 +69,4 @@ function* portionsOf<T>(rows: Iterable<T>): Generator<T[]> {
   if (portion.length > 0) yield portion
 }
 
-export const [getFigures, setFigures] = createContext<Figures>()
+export const [getMetrics, setMetrics] = createContext<Metrics>()

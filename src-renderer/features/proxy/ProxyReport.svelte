@@ -24,7 +24,7 @@
 </script>
 
 <header>
-  <h3 class="truncate">
+  <h3 class="truncate text-large flex-fill">
     {proxy.isRunning ? text.heading : text.lastHeading}{#if named.length > 0}<span data-testid="proxy-libraries">
         {named.join(', ')}
       </span>{/if}
@@ -43,7 +43,7 @@
 </header>
 <dl>
   {#each figures as [name, figure] (name)}<div>
-      <dt>{text.figures[name]}</dt>
+      <dt class="text-note">{text.figures[name]}</dt>
       <dd data-testid="proxy-{name}">{figure}</dd>
     </div>{/each}
 </dl>
@@ -102,11 +102,6 @@
     min-width: 0;
   }
 
-  h3 {
-    flex: 1;
-    font-size: var(--text-large);
-  }
-
   h3 span {
     margin-left: var(--space-2);
     color: var(--ink-soft);
@@ -128,11 +123,6 @@
     display: flex;
     flex-direction: column-reverse;
     justify-content: flex-end;
-  }
-
-  dt {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 
   dd {

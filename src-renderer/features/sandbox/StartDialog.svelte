@@ -64,7 +64,7 @@
 </script>
 
 <Dialog title={text.optionsTitle} testId="start-dialog" onclose={leave}>
-  <form class:long={engine !== 'embedded'} onsubmit={submit}>
+  <form class="stack-4" class:long={engine !== 'embedded'} onsubmit={submit}>
     <label class="field">
       <span>{text.name}</span>
       <input
@@ -156,7 +156,7 @@
         {failure}
         testId="start-dialog-error"
       />{/if}
-    <footer>
+    <footer class="flex-row">
       <span>{text.total(total)}</span>
       <button type="button" class="button" onclick={leave}>{app.messages.app.cancel}</button>
       <button
@@ -172,11 +172,6 @@
 </Dialog>
 
 <style>
-  form {
-    display: grid;
-    gap: var(--space-4);
-  }
-
   @media (height < 800px) {
     .long {
       gap: var(--space-2);
@@ -233,12 +228,6 @@
   input[type='radio'] {
     margin-top: 3px;
     accent-color: var(--accent);
-  }
-
-  footer {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
   }
 
   footer span {

@@ -24,13 +24,15 @@
 
 {#if drag.load}
   <div class="bar" data-testid="drop-bar">
-    <p>{app.messages.actions.dropOn}</p>
+    <p class="text-note">{app.messages.actions.dropOn}</p>
     <ul class:brief={places.length > NAMED}>
       {#each places as shard (shard.letter)}
         {@const node = nodes.get(shard.primaryId)}
         <li data-drop-node={shard.primaryId} class:over={drag.overId === shard.primaryId}>
           <ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} />
-          {#if places.length <= NAMED && node}<code class="truncate">{displayAddress(node)}</code><small>
+          {#if places.length <= NAMED && node}<code class="truncate flex-fill">{displayAddress(node)}</code><small
+              class="text-note"
+            >
               {shard.slotCount === 0 ? app.messages.topology.noSlots : formatSlotShare(shard.slotCount)}
             </small>{/if}
         </li>
@@ -51,11 +53,6 @@
     border-radius: var(--radius);
     background: var(--surface-raised);
     box-shadow: var(--shadow-large);
-  }
-
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 
   ul {
@@ -91,14 +88,5 @@
   .brief .over {
     border-color: var(--accent);
     background: var(--accent-soft);
-  }
-
-  code {
-    flex: 1;
-  }
-
-  small {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 </style>

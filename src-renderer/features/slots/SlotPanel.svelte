@@ -63,11 +63,11 @@
 
 <div class="stack" data-testid="slot-panel">
   {#if range === undefined}
-    <header><h3>{text.owners}</h3></header>
+    <header><h3 class="text-large">{text.owners}</h3></header>
     <p><WithTerms text={text.nothingChosenHint} /></p>
   {:else if slot !== undefined}
     <header>
-      <h3 data-testid="slot-chosen">{text.slot(slot)}</h3>
+      <h3 class="text-large" data-testid="slot-chosen">{text.slot(slot)}</h3>
       <button
         type="button"
         class="icon-button"
@@ -86,7 +86,7 @@
     <FactList facts={[{ name: text.values[map.metric], value: sumText(parts[0]?.sum) }]} />
   {:else}
     <header>
-      <h3 data-testid="slot-chosen">{text.range(range[0], range[1])}</h3>
+      <h3 class="text-large" data-testid="slot-chosen">{text.range(range[0], range[1])}</h3>
       <button
         type="button"
         class="icon-button"
@@ -140,7 +140,7 @@
             </span>{/if}
         </li>
       {/each}
-      {#if parts.length > SHARDS_SHOWN}<li class="more">
+      {#if parts.length > SHARDS_SHOWN}<li class="more text-note">
           {app.messages.inspector.more(parts.length - SHARDS_SHOWN)}
         </li>{/if}
     </ul>
@@ -181,10 +181,6 @@
     align-items: center;
     justify-content: space-between;
     min-height: 28px;
-  }
-
-  h3 {
-    font-size: var(--text-large);
   }
 
   p {
@@ -241,10 +237,5 @@
 
   .sum {
     color: var(--ink-soft);
-  }
-
-  .more {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 </style>

@@ -7,7 +7,9 @@
 
 <span class="cell mono" class:odd>
   {#if odd}<span aria-hidden="true">≠</span>
-    <span class="visually-hidden">{text.odd}: </span>{/if}{#if value === null}<i>{text.missing}</i>{:else}{value}{/if}
+    <span class="visually-hidden">{text.odd}: </span>{/if}{#if value === null}<i class="text-faint">
+      {text.missing}
+    </i>{:else}{value}{/if}
 </span>
 
 <style>
@@ -19,9 +21,5 @@
   .odd {
     color: var(--warn);
     font-weight: 600;
-  }
-
-  i {
-    color: var(--ink-faint);
   }
 </style>

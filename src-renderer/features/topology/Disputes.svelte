@@ -24,7 +24,7 @@
     <dl>
       {#each rows as row (row.nodeId)}
         {#each row.disputed as aspect (aspect)}
-          <dt><code>{nameOf(row.nodeId)}</code> {text.aspects[aspect]}</dt>
+          <dt class="text-soft"><code>{nameOf(row.nodeId)}</code> {text.aspects[aspect]}</dt>
           <dd>
             {#each partiesOf(matrix, row, aspect) as party, index (index)}
               <span>
@@ -49,10 +49,6 @@
     display: grid;
     grid-template-columns: minmax(120px, auto) minmax(0, 1fr);
     gap: 6px var(--space-4);
-  }
-
-  dt {
-    color: var(--ink-soft);
   }
 
   dd {

@@ -49,7 +49,7 @@
         <li class:shown={entry.id === shownId} data-testid="history-entry">
           <button type="button" class="moment" aria-pressed={entry.id === shownId} onclick={() => show(entry.id)}>
             <b>{formatClock(entry.atMs)}</b>
-            <small>{sinceMs === undefined ? '' : text.after(formatDuration(sinceMs))}</small>
+            <small class="text-note">{sinceMs === undefined ? '' : text.after(formatDuration(sinceMs))}</small>
           </button>
           <ul>
             {#if entry.changes.length === 0}<li>{text.opened}</li>{/if}
@@ -127,11 +127,6 @@
     font-family: var(--mono);
     font-size: var(--text-small);
     font-weight: 600;
-  }
-
-  small {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 
   ul {

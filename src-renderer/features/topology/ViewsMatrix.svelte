@@ -67,11 +67,11 @@
     <EmptyState icon="topology" title={text.empty} hint={text.emptyHint} />
   {:else}
     <div class="summary">
-      <p class="verdict" class:differ={picture.disputedCount > 0} data-testid="views-verdict">
+      <p class="verdict text-strong" class:text-warn={picture.disputedCount > 0} data-testid="views-verdict">
         {#if picture.disputedCount === 0}<HealthMark tone="ok" shape="check" />{text.allAgree(heard)}
         {:else}<HealthMark tone="warn" shape="bang" />{text.differ(picture.disputedCount)}{/if}
       </p>
-      <label><input type="checkbox" bind:checked={onlyDisputed} />{text.onlyDisputed}</label>
+      <label class="text-soft"><input type="checkbox" bind:checked={onlyDisputed} />{text.onlyDisputed}</label>
     </div>
     <p class="lead"><WithTerms text={picture.disputedCount === 0 ? text.lead : text.differHint} /></p>
     {#if rows.length > 0}
@@ -180,18 +180,6 @@
     display: inline-flex;
     gap: 6px;
     align-items: center;
-  }
-
-  label {
-    color: var(--ink-soft);
-  }
-
-  .verdict {
-    font-weight: 600;
-  }
-
-  .differ {
-    color: var(--warn);
   }
 
   .lead {

@@ -49,7 +49,7 @@
   testId="export-dialog"
   {onclose}
 >
-  <div class="segmented" role="group" aria-label={text.format}>
+  <div class="segmented self-start" role="group" aria-label={text.format}>
     {#each FORMATS as each (each)}
       <button type="button" data-testid="export-{each}" aria-pressed={format === each} onclick={() => (format = each)}>
         {text.formats[each]}
@@ -59,7 +59,7 @@
   {#if failure}<Failure {failure} />{/if}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <pre tabindex="0" data-testid="export-preview">{exported?.text.slice(0, SHOWN_CHARS) ?? ''}</pre>
-  {#if (exported?.text.length ?? 0) > SHOWN_CHARS}<p>{text.tooLong}</p>{/if}
+  {#if (exported?.text.length ?? 0) > SHOWN_CHARS}<p class="text-soft">{text.tooLong}</p>{/if}
   <footer>
     <CopyButton text={() => exported?.text ?? ''} label={i18n.messages.app.copy} showLabel />
     <button
@@ -75,10 +75,6 @@
 </Dialog>
 
 <style>
-  .segmented {
-    justify-self: start;
-  }
-
   pre {
     height: 260px;
     margin: 0;
@@ -88,10 +84,6 @@
     background: var(--surface-sunken);
     font: var(--text-small) / 1.5 var(--mono);
     overflow: auto;
-  }
-
-  p {
-    color: var(--ink-soft);
   }
 
   footer {

@@ -15,10 +15,10 @@
 </script>
 
 <li data-testid="client-redirect">
-  <time>{formatClock(redirect.atMs)}</time>
+  <time class="text-faint text-small">{formatClock(redirect.atMs)}</time>
   <span class="who truncate" title={`${redirect.client.name} ${redirect.client.address} ${redirect.client.library}`}>
     {redirect.client.name === '' ? i18n.messages.traceView.unnamed : redirect.client.name}
-    <small>{redirect.client.address}</small>
+    <small class="text-faint text-small">{redirect.client.address}</small>
   </span>
   <code class="truncate" title={redirect.command}>{redirect.command}</code>
   <span class="way {replyTone(redirect.reply)}">
@@ -56,12 +56,6 @@
       grid-row: 2;
       grid-column: 2 / -1;
     }
-  }
-
-  time,
-  small {
-    color: var(--ink-faint);
-    font-size: var(--text-small);
   }
 
   .who {

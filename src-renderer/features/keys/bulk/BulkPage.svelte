@@ -69,7 +69,7 @@
           {/if}
         </span>
       </div>
-      {#if readOnly}<p>{text.readOnly}</p>{/if}
+      {#if readOnly}<p class="text-note">{text.readOnly}</p>{/if}
     </section>
     {#if jobs.length === 0}
       <div class="none"><EmptyState icon="list" title={text.none} hint={text.noneHint} /></div>
@@ -116,10 +116,5 @@
 
   .none {
     padding-top: var(--space-7);
-  }
-
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 </style>

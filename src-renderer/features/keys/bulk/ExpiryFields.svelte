@@ -26,7 +26,7 @@
   })
 </script>
 
-<div class="row">
+<div class="flex-row flex-wrap">
   <label class="check">
     <input type="radio" name={id} value={true} bind:group={expires} /><strong>{text.setExpiry}</strong>
   </label>
@@ -53,13 +53,6 @@
 </label>
 
 <style>
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-  }
-
   .input {
     width: 110px;
   }

@@ -51,12 +51,5 @@
       bind:value={path}
     />
   </label>
-  <p id="{id}-hint">{text.pathHint}</p>
+  <p class="text-note" id="{id}-hint">{text.pathHint}</p>
 </div>
-
-<style>
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-  }
-</style>

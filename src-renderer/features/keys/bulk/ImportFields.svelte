@@ -24,7 +24,7 @@
 {#if file !== undefined && file.refusal === undefined && file.expiringCount > 0}
   <fieldset aria-label={text.expiries} data-testid="bulk-expiries">
     {#if file.columns !== undefined}
-      <p>{text.ttlsFromNow(formatCount(file.expiringCount))}</p>
+      <p class="text-note">{text.ttlsFromNow(formatCount(file.expiringCount))}</p>
     {:else}
       <label class="check">
         <input type="radio" name={id} value={false} bind:group={restartsExpiries} /><span>
@@ -42,10 +42,3 @@
     {/if}
   </fieldset>
 {/if}
-
-<style>
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-  }
-</style>

@@ -46,10 +46,10 @@
   <header>
     <div class="what">
       <div class="title">
-        <h3 {id}>{text.titles[order.kind]}</h3>
+        <h3 class="text-large" {id}>{text.titles[order.kind]}</h3>
         <span class="state {job.state}" role="status" data-testid="bulk-state">{text.states[job.state]}</span>
       </div>
-      <p>
+      <p class="text-note wrap-anywhere">
         {#if order.kind === 'import'}<code><bdi>{order.fileName}</bdi></code>{:else}<FilterWords
             filter={order.filter}
           />{/if}
@@ -105,7 +105,7 @@
   {/if}
   <JobTally {job} />
   {#if saved !== undefined}
-    <p class="saved">
+    <p class="saved text-note wrap-anywhere">
       {text.savedAs(formatBytes(saved.sizeBytes))} <code data-testid="bulk-saved">{saved.path}</code><CopyButton
         text={() => saved.path}
         label={i18n.messages.app.copy}
@@ -138,16 +138,6 @@
   .what {
     flex: 1;
     min-width: 0;
-  }
-
-  h3 {
-    font-size: var(--text-large);
-  }
-
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-    overflow-wrap: anywhere;
   }
 
   .state {

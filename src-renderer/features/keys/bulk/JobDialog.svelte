@@ -116,9 +116,9 @@
       </label>
     {/if}
     {#if bulk.failure !== undefined}<Failure failure={bulk.failure} testId="bulk-failure" />{/if}
-    <footer>
+    <footer class="button-row">
       <button type="button" class="button" onclick={() => bulk.dismiss()}>{app.messages.app.cancel}</button>
-      <button type="submit" class="button primary" class:grave={isGrave} data-testid="bulk-start" disabled={!mayStart}>
+      <button type="submit" class="button primary" class:danger={isGrave} data-testid="bulk-start" disabled={!mayStart}>
         {text.actions[kind]}
       </button>
     </footer>
@@ -129,18 +129,5 @@
   form {
     grid-template-columns: minmax(0, 1fr);
     min-width: 0;
-  }
-
-  footer {
-    display: flex;
-    justify-content: flex-end;
-    gap: var(--space-2);
-  }
-
-  .grave,
-  .grave:hover:not(:disabled) {
-    border-color: var(--bad);
-    background: var(--bad);
-    color: var(--surface-raised);
   }
 </style>

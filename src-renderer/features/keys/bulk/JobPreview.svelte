@@ -46,24 +46,24 @@
   {/if}
   {#if file?.columns !== undefined && file.refusal === undefined}
     <dl data-testid="bulk-columns">
-      <dt>{text.usedColumns}</dt>
+      <dt class="text-soft">{text.usedColumns}</dt>
       <dd>
         {#each file.columns.used as name, at (at)}<code><bdi>{name}</bdi></code>{/each}
       </dd>
-      <dt>{text.ignoredColumns}</dt>
+      <dt class="text-soft">{text.ignoredColumns}</dt>
       <dd>
         {#each file.columns.ignored as name, at (at)}<code><bdi>{name}</bdi></code>{:else}{text.noColumns}{/each}
       </dd>
     </dl>
   {/if}
-  {#if order.kind !== 'import' && preview?.isOver === false}<p class="hint">{text.needNotWait}</p>{/if}
+  {#if order.kind !== 'import' && preview?.isOver === false}<p class="hint text-note">{text.needNotWait}</p>{/if}
   <div role="status" class="troubles" data-testid="bulk-file-troubles">
     {#if file?.refusal !== undefined}
       <p class="problem">{i18n.messages.render(file.refusal)}</p>
     {:else if file !== undefined}
       {#if file.flaw !== undefined}<p class="problem">{i18n.messages.render(file.flaw)}</p>{/if}
       {#if file.badCount > 0}<p class="problem">{text.badLines(formatCount(file.badCount))}</p>{/if}
-      {#each file.firstBad as { line, reason }, at (at)}<p class="hint">
+      {#each file.firstBad as { line, reason }, at (at)}<p class="hint text-note">
           {text.line(formatCount(line))} · {i18n.messages.render(reason)}
         </p>{/each}
       {#if file.remarks.length > 0}<RemarkList remarks={file.remarks} testId="bulk-file-remarks" />{/if}
@@ -104,21 +104,12 @@
     font-size: var(--text-small);
   }
 
-  .hint {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-  }
-
   dl {
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);
     gap: 0 var(--space-3);
     margin: 0;
     font-size: var(--text-small);
-  }
-
-  dt {
-    color: var(--ink-soft);
   }
 
   dd {

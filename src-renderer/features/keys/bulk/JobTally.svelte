@@ -17,7 +17,7 @@
   {#each OUTCOMES as outcome (outcome)}
     <td
       data-testid="bulk-{outcome}"
-      class:zero={tally[outcome] === 0}
+      class:text-faint={tally[outcome] === 0}
       class:bad={tally[outcome] > 0 && (outcome === 'failed' || outcome === 'unknown')}
     >
       {formatCount(tally[outcome])}
@@ -26,7 +26,7 @@
 {/snippet}
 
 <table aria-label={text.perNode}>
-  <thead>
+  <thead class="text-note">
     <tr>
       <th scope="col">{text.node}</th>
       {#each OUTCOMES as outcome (outcome)}<th scope="col">{names[outcome]}</th>{/each}
@@ -40,13 +40,17 @@
           {#if row.node === undefined}{text.noNode}{:else}<NodeTag node={row.node} />{/if}
         </th>
         {@render counts(row)}
-        {#if showsLeft}<td data-testid="bulk-left" class:zero={!row.leftCount} class:bad={(row.leftCount ?? 0) > 0}>
+        {#if showsLeft}<td
+            data-testid="bulk-left"
+            class:text-faint={!row.leftCount}
+            class:bad={(row.leftCount ?? 0) > 0}
+          >
             {row.leftCount === undefined ? text.notChecked : formatCount(row.leftCount)}
           </td>{/if}
       </tr>
     {/each}
   </tbody>
-  <tfoot>
+  <tfoot class="text-strong">
     <tr data-testid="bulk-total">
       <th scope="row">{text.total}</th>
       {@render counts(job.total)}
@@ -54,7 +58,7 @@
     </tr>
   </tfoot>
 </table>
-{#if job.total.gone + job.total.unknown > 0}<p>
+{#if job.total.gone + job.total.unknown > 0}<p class="text-note">
     {job.total.gone > 0 ? text.goneHint : ''}
     {job.total.unknown > 0 ? text.unknownHint : ''}
   </p>{/if}
@@ -82,22 +86,8 @@
   }
 
   thead,
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-  }
-
-  thead,
   tbody {
     border-bottom: 1px solid var(--line);
-  }
-
-  tfoot {
-    font-weight: 600;
-  }
-
-  .zero {
-    color: var(--ink-faint);
   }
 
   .bad {

@@ -18,7 +18,7 @@
   {#snippet children(report)}
     {@const counted = shownAt === ALL ? [...report.shards.keys()] : [shownAt]}
     {#if report.shards.length > 1}
-      <label>
+      <label class="flex-row">
         <span class="field-label">{text.whose}</span>
         <select class="input" data-testid="sizes-whose" bind:value={() => shownAt, (at) => (chosen = at)}>
           <option value={ALL}>{text.allNodes}</option>
@@ -36,12 +36,6 @@
 </SurveyFrame>
 
 <style>
-  label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-  }
-
   select {
     width: auto;
   }

@@ -2,7 +2,7 @@
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
   import { getLayout } from '../../../app/layout.svelte.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
-  import { getFigures } from '../../metrics/metrics.svelte.ts'
+  import { getMetrics } from '../../metrics/metrics.svelte.ts'
   import KeyTable from './KeyTable.svelte'
   import NodeNote from './NodeNote.svelte'
   import SkewTables from './SkewTables.svelte'
@@ -12,7 +12,7 @@
   const { connection }: { connection: ConnectionInfo } = $props()
   const i18n = getLanguage()
   const sizes = getSizes()
-  const figures = getFigures()
+  const metrics = getMetrics()
   const layout = getLayout()
   const text = $derived(i18n.messages.sizes)
   const { connectionId } = $derived(connection)
@@ -22,7 +22,7 @@
   const type = $derived(types.includes(chosenType) ? chosenType : '')
 
   function showMonitor() {
-    figures.page = 'monitor'
+    metrics.page = 'monitor'
     layout.view = 'figures'
   }
 </script>

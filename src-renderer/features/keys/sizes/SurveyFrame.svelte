@@ -108,7 +108,7 @@
     <EmptyState icon="chart" title={text.empty} hint={text.emptyHint} />
   {:else}
     <div class="scroll">
-      <div class="summary">
+      <div class="stack-1 wrap-anywhere">
         <p data-testid="sizes-summary" data-state={report.state}>
           <strong role="status" class:warn={!isRunning && !isWhole}>
             {report.state === 'done' && !isWhole ? text.incomplete : text.states[report.state]}
@@ -167,12 +167,6 @@
     gap: var(--space-3);
     padding: var(--space-3) var(--space-4) var(--space-4);
     overflow-y: auto;
-  }
-
-  .summary {
-    display: grid;
-    gap: var(--space-1);
-    overflow-wrap: anywhere;
   }
 
   .warn {

@@ -27,7 +27,7 @@
 
 <section data-testid={testId} aria-labelledby={id}>
   <div class="top">
-    <h3 {id}>{heading}</h3>
+    <h3 class="text-body flex-fill" {id}>{heading}</h3>
     {@render tools?.()}
     <button
       type="button"
@@ -40,7 +40,7 @@
       <Icon name="disk" />CSV
     </button>
   </div>
-  {#if hint}<p><WithTerms text={hint} /></p>{/if}
+  {#if hint}<p class="text-faint text-small"><WithTerms text={hint} /></p>{/if}
   {@render notes?.()}
   {#if !isEmpty}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -55,7 +55,7 @@
       </DataTable>
     </div>
   {:else if emptyText}
-    <p>{emptyText}</p>
+    <p class="text-faint text-small">{emptyText}</p>
   {/if}
 </section>
 
@@ -77,19 +77,9 @@
     gap: var(--space-2);
   }
 
-  h3 {
-    flex: 1;
-    font-size: var(--text-body);
-  }
-
   .icon-button:disabled {
     cursor: default;
     opacity: 0.5;
-  }
-
-  p {
-    color: var(--ink-faint);
-    font-size: var(--text-small);
   }
 
   .rows {

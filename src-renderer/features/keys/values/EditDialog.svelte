@@ -45,13 +45,13 @@
   <form class="form-stack" onsubmit={submit} bind:this={form}>
     {@render children()}
     <WritesTo {key} />
-    {#if problem}<p class="problem" role="alert" data-testid="value-dialog-problem">{problem}</p>{/if}
-    <footer>
+    {#if problem}<p class="problem wrap-anywhere" role="alert" data-testid="value-dialog-problem">{problem}</p>{/if}
+    <footer class="button-row">
       <button type="button" class="button" onclick={onclose}>{i18n.messages.app.cancel}</button>
       <button
         type="submit"
         class="button primary"
-        class:grave={isGrave}
+        class:danger={isGrave}
         disabled={isBusy || !isReady}
         data-testid="value-dialog-submit"
       >
@@ -60,22 +60,3 @@
     </footer>
   </form>
 </Dialog>
-
-<style>
-  footer {
-    display: flex;
-    justify-content: flex-end;
-    gap: var(--space-2);
-  }
-
-  .problem {
-    overflow-wrap: anywhere;
-  }
-
-  .grave,
-  .grave:hover:not(:disabled) {
-    border-color: var(--bad);
-    background: var(--bad);
-    color: var(--surface-raised);
-  }
-</style>

@@ -13,7 +13,7 @@
   const WEIGHTS = Array.from({ length: PARTITION_LIMITS.weight }, (_, at) => at + 1)
 </script>
 
-<div class="nodes" role="group" aria-label={text.label}>
+<div class="nodes flex-row flex-wrap" role="group" aria-label={text.label}>
   {#each nodes as { id, weight } (id)}
     {@const letter = nodeLetter(id)}
     <span class="chip">
@@ -62,13 +62,6 @@
 </div>
 
 <style>
-  .nodes {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-  }
-
   .chip {
     display: inline-flex;
     gap: 2px;

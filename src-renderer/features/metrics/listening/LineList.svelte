@@ -122,7 +122,9 @@
       </div>
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <div class="whole mono" role="group" aria-label={text.detail} tabindex="0">
-        {#if row.kind !== 'dropped'}<p class="source">{row.kind === 'heard' ? row.source : row.names.join(' ')}</p>{/if}
+        {#if row.kind !== 'dropped'}<p class="text-soft">
+            {row.kind === 'heard' ? row.source : row.names.join(' ')}
+          </p>{/if}
         <p data-testid="line-whole">{words}</p>
       </div>
     </div>
@@ -196,9 +198,5 @@
   .whole p {
     overflow: hidden;
     white-space: pre-wrap;
-  }
-
-  .source {
-    color: var(--ink-soft);
   }
 </style>

@@ -70,9 +70,9 @@
 
 <form class="part" onsubmit={submit}>
   {#if !isRunning}<p class="cost" data-testid="monitor-cost">{text.cost}</p>{/if}
-  <div class="across start">
+  <div class="across flex-wrap">
     <label class="across">
-      <span class="field-label">{text.duration}</span>
+      <span class="field-label no-wrap">{text.duration}</span>
       <select class="input" data-testid="monitor-duration" disabled={isRunning} bind:value={durationS}>
         {#each DURATIONS_S as each (each)}<option value={each}>{formatExactly(each * 1000)}</option>{/each}
       </select>
@@ -160,14 +160,6 @@
     border-radius: var(--radius);
     background: var(--warn-soft);
     font-size: var(--text-small);
-  }
-
-  .start {
-    flex-wrap: wrap;
-  }
-
-  .field-label {
-    white-space: nowrap;
   }
 
   select {

@@ -29,7 +29,7 @@
 
 <form class="part" onsubmit={subscribe}>
   <h3>{text.subscriptions}</h3>
-  <div class="segmented" role="group" aria-label={text.kind}>
+  <div class="segmented self-start" role="group" aria-label={text.kind}>
     {#each KINDS as each (each)}<button
         type="button"
         data-testid="subscribe-{each}"
@@ -89,10 +89,6 @@
 </form>
 
 <style>
-  .segmented {
-    justify-self: start;
-  }
-
   li {
     padding: 0 2px 6px var(--space-2);
     border: 1px solid var(--line);

@@ -31,7 +31,7 @@
     <p role="status" class:problem={typeof fault === 'string'} data-testid="fault-sentence">
       {typeof fault === 'string' ? fault : faultText(fault, app.messages)}
     </p>
-    <footer>
+    <footer class="button-row">
       <button type="button" class="button" onclick={() => app.layout.closeDialog()}>{app.messages.app.cancel}</button>
       <button type="submit" class="button primary" data-testid="fault-submit" disabled={typeof fault === 'string'}>
         {app.messages.faults.apply}
@@ -46,11 +46,5 @@
     border-radius: var(--radius);
     background: var(--surface-sunken);
     font-weight: 600;
-  }
-
-  footer {
-    display: flex;
-    justify-content: flex-end;
-    gap: var(--space-2);
   }
 </style>

@@ -23,11 +23,13 @@
   <div data-testid="fault-strip">
     <ul aria-label={app.messages.faults.label} aria-live="polite">
       {#each faults.slice(0, MAX_SHOWN) as fault, index (index)}
-        <li class:cut={fault.kind === 'cut'}>
+        <li class="flex-row-tight" class:cut={fault.kind === 'cut'}>
           <Icon name={FAULT_ICONS[fault.kind]} size={14} />{standingText(fault, app.messages)}
         </li>
       {/each}
-      {#if faults.length > MAX_SHOWN}<li>{app.messages.faults.more(faults.length - MAX_SHOWN)}</li>{/if}
+      {#if faults.length > MAX_SHOWN}<li class="flex-row-tight">
+          {app.messages.faults.more(faults.length - MAX_SHOWN)}
+        </li>{/if}
     </ul>
     {#if cure !== undefined}<button
         type="button"
@@ -60,12 +62,6 @@
     flex-wrap: wrap;
     gap: 0 var(--space-4);
     min-width: 0;
-  }
-
-  li {
-    display: flex;
-    gap: 6px;
-    align-items: center;
   }
 
   li :global(svg) {

@@ -57,7 +57,7 @@
 
 <FaultForm title={text.title} lead={text.lead} {sandboxId} {fault}>
   <div class="field">
-    <div class="segmented" role="group" aria-label={text.kind}>
+    <div class="segmented self-start" role="group" aria-label={text.kind}>
       {#each KINDS as each (each)}<button
           type="button"
           data-testid="fault-kind-{each}"
@@ -118,10 +118,6 @@
 </FaultForm>
 
 <style>
-  .segmented {
-    justify-self: start;
-  }
-
   legend {
     margin-bottom: var(--space-1);
     padding: 0;

@@ -20,14 +20,14 @@
   const isClean = $derived(report.findings.length === 0 && report.moved.length === 0 && report.astray.length === 0)
 </script>
 
-<div class="report" class:clean={isClean && !outdated} class:outdated role="status" data-testid="trib-report">
-  <p class="when">
+<div class="report stack-2" class:clean={isClean && !outdated} class:outdated role="status" data-testid="trib-report">
+  <p class="text-small">
     {text.checkedAt(formatClock(atMs).slice(0, 8))}{outdated ? ' · ' : ''}{#if outdated}<strong>
         {text.outdated}
       </strong>{/if}
   </p>
   {#if report.moved.length > 0}
-    <section data-testid="moved-nodes">
+    <section class="stack-2" data-testid="moved-nodes">
       <strong>{text.moved(report.moved.length)}</strong>
       <p>{text.movedWhy}</p>
       <ul>
@@ -55,12 +55,6 @@
 </div>
 
 <style>
-  .report,
-  section {
-    display: grid;
-    gap: var(--space-2);
-  }
-
   .report {
     padding: var(--space-3);
     border-radius: var(--radius);
@@ -76,10 +70,6 @@
   .outdated {
     background: var(--surface-hover);
     color: var(--ink-soft);
-  }
-
-  .when {
-    font-size: var(--text-small);
   }
 
   ul {

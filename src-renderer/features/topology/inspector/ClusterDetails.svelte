@@ -90,7 +90,7 @@
   }
 </script>
 
-<div class="stack">
+<div class="stack-4">
   {#if readyMs !== undefined}
     <p class="ready" data-testid="ready-time">
       <Icon name="done" />{app.messages.start.readyIn(formatDuration(Math.round(readyMs)))}
@@ -104,7 +104,7 @@
         <button type="button" onclick={() => app.selection.shard(shard.letter)}>
           <ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} />
           {#if isCluster}
-            <span class="mono ranges">
+            <span class="mono wrap-anywhere">
               {slotRangesText(shard.slotRanges, 2, text.more) || app.messages.topology.noSlots}
             </span>
             {#if isDown(shard, topology)}<span class="share lost">{text.uncovered}</span>{:else}<span class="share">
@@ -171,11 +171,6 @@
 </div>
 
 <style>
-  .stack {
-    display: grid;
-    gap: var(--space-4);
-  }
-
   .ready {
     display: inline-flex;
     align-items: center;
@@ -220,10 +215,6 @@
 
   .shards button:hover {
     background: var(--surface-hover);
-  }
-
-  .ranges {
-    overflow-wrap: anywhere;
   }
 
   .share {

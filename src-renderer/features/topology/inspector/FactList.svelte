@@ -19,7 +19,7 @@
 
 <dl>
   {#each facts as fact (fact.name)}
-    <dt title={fact.title}>
+    <dt class="text-faint text-small" title={fact.title}>
       {#if fact.term === undefined}{fact.name}{:else}<Term term={fact.term} text={fact.name} />{/if}
     </dt>
     <dd class:mono={fact.mono} class:bad={fact.bad}>
@@ -34,11 +34,6 @@
     grid-template-columns: minmax(84px, auto) 1fr;
     gap: 7px var(--space-3);
     align-items: baseline;
-  }
-
-  dt {
-    color: var(--ink-faint);
-    font-size: var(--text-small);
   }
 
   dd {

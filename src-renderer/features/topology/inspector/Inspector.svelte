@@ -43,7 +43,7 @@
 
 <aside aria-label={text.label} data-testid="inspector">
   <header>
-    <h2>{title}</h2>
+    <h2 class="text-body">{title}</h2>
     {#if selected.kind === 'none' && app.layout.narrow}
       <button
         type="button"
@@ -109,10 +109,6 @@
     height: 44px;
     padding: 0 var(--space-3) 0 var(--space-4);
     border-bottom: 1px solid var(--line);
-  }
-
-  h2 {
-    font-size: var(--text-body);
   }
 
   .back {

@@ -23,9 +23,9 @@
       >
         <StepMark number={index + 1} isDone={trials.finished.has(id)} isNow={current?.id === id} />
         <span class="title">{title}</span>
-        {#if current?.id === id}<small>
+        {#if current?.id === id}<small class="text-note">
             {app.messages.trials.progress(trials.doneCount, current.steps.length)}
-          </small>{:else if isWide}<small>{hint}</small>{/if}
+          </small>{:else if isWide}<small class="text-note">{hint}</small>{/if}
       </button>
     </li>
   {/each}
@@ -58,10 +58,5 @@
   .wide .title {
     color: var(--accent-strong);
     font-weight: 600;
-  }
-
-  small {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 </style>

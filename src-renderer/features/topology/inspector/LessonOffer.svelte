@@ -7,21 +7,9 @@
   const text = $derived(i18n.messages.lessons)
 </script>
 
-<section>
+<section class="stack-1">
   <h3 class="eyebrow">{text.heading}</h3>
-  <p>{text.lead}</p>
+  <p class="text-note">{text.lead}</p>
   <LessonList />
-  <p><Term term="limits" text={i18n.messages.terms.limits.name} /></p>
+  <p class="text-note"><Term term="limits" text={i18n.messages.terms.limits.name} /></p>
 </section>
-
-<style>
-  section {
-    display: grid;
-    gap: var(--space-1);
-  }
-
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-  }
-</style>

@@ -106,7 +106,7 @@
 </script>
 
 <div class="stack">
-  <header>
+  <header class="flex-row">
     <ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} hollow={node.role !== 'primary' || former} />
     <strong class="mono">{displayAddress(node)}</strong>
   </header>
@@ -118,7 +118,9 @@
       </span>{:else}{health}{/if}
   </p>
   <ActionButton subject={{ nodeId: node.nodeId }} name={displayAddress(node)} />
-  {#if app.shownSandbox !== undefined && !connection.readOnly}<small>{app.messages.faults.hint}</small>{/if}
+  {#if app.shownSandbox !== undefined && !connection.readOnly}<small class="text-note">
+      {app.messages.faults.hint}
+    </small>{/if}
   <FactList {facts} />
   {#if isCluster}
     <div class="id">
@@ -138,20 +140,9 @@
 </div>
 
 <style>
-  small {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-  }
-
   .stack {
     display: grid;
     gap: var(--space-4);
-  }
-
-  header {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
   }
 
   header strong {

@@ -24,7 +24,7 @@
     >
       <Icon name={ACTION_ICONS[action.name]} size={14} />{actionText(action.name, app.messages)}
     </button>
-    {#if 'whyNot' in action}<small>{app.messages.actions.whyNot[action.whyNot]}</small>{/if}
+    {#if 'whyNot' in action}<small class="text-note">{app.messages.actions.whyNot[action.whyNot]}</small>{/if}
   {/each}
 </div>
 
@@ -44,10 +44,5 @@
     justify-content: flex-start;
     text-align: left;
     white-space: normal;
-  }
-
-  small {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 </style>

@@ -26,8 +26,8 @@
   )
 </script>
 
-<div class="stack">
-  <header>
+<div class="stack-4">
+  <header class="flex-row text-large">
     <ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} />{#if isCluster}<strong>
         {formatSlotShare(shard.slotCount)}
       </strong>{/if}
@@ -66,18 +66,6 @@
 </div>
 
 <style>
-  .stack {
-    display: grid;
-    gap: var(--space-4);
-  }
-
-  header {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    font-size: var(--text-large);
-  }
-
   li button {
     display: grid;
     grid-template-columns: auto 1fr auto;

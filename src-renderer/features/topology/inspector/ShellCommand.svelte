@@ -10,7 +10,7 @@
   const words = $derived(line.split(' ').map((word) => `${word} `))
 </script>
 
-<figure>
+<figure class="stack-1">
   <figcaption class="eyebrow">{caption ?? i18n.messages.inspector.command}</figcaption>
   <div>
     <code>
@@ -20,11 +20,6 @@
 </figure>
 
 <style>
-  figure {
-    display: grid;
-    gap: var(--space-1);
-  }
-
   div {
     display: flex;
     align-items: center;

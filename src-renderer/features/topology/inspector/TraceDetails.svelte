@@ -28,7 +28,7 @@
   })
 </script>
 
-<div class="stack" data-testid="trace-details">
+<div class="stack-4" data-testid="trace-details">
   <div>
     <code class="command">{trace.command}</code>
     <p class="meta">
@@ -37,7 +37,7 @@
     </p>
   </div>
   <HopTimeline {trace} {topology} />
-  <section>
+  <section class="stack-1">
     <h3 class="eyebrow">{text.why}</h3>
     <p class="why" data-testid="trace-why"><WithTerms text={why} /></p>
     {#if keySlots.length > 0}
@@ -48,15 +48,15 @@
       </ul>
     {/if}
   </section>
-  {#if isCluster}<section>
+  {#if isCluster}<section class="stack-1">
       <h3 class="eyebrow">{text.tableHeading}</h3>
       {#if change === undefined}
-        <p class="unchanged" data-testid="slot-table">{text.tableUnchanged}</p>
+        <p class="text-soft" data-testid="slot-table">{text.tableUnchanged}</p>
       {:else}
         {@const after = placeAt(change.after, topology)}
         <dl data-testid="slot-table">
-          <dt>{text.before}</dt>
-          <dd>
+          <dt class="text-faint text-small">{text.before}</dt>
+          <dd class="flex-row-tight">
             {#if change.before === undefined}{text.notKnown}{:else}
               {@const before = placeAt(change.before, topology)}
               <ShardBadge letter={before.letter} colorIndex={before.colorIndex} /><code>
@@ -64,8 +64,8 @@
               </code>
             {/if}
           </dd>
-          <dt>{text.after}</dt>
-          <dd>
+          <dt class="text-faint text-small">{text.after}</dt>
+          <dd class="flex-row-tight">
             <ShardBadge letter={after.letter} colorIndex={after.colorIndex} /><code>
               {displayAddress(change.after)}
             </code>
@@ -83,11 +83,6 @@
 </div>
 
 <style>
-  .stack {
-    display: grid;
-    gap: var(--space-4);
-  }
-
   .command {
     font-size: var(--text-body);
     font-weight: 600;
@@ -101,18 +96,9 @@
     font-size: var(--text-small);
   }
 
-  section {
-    display: grid;
-    gap: var(--space-1);
-  }
-
   .why {
     overflow-wrap: anywhere;
     text-wrap: pretty;
-  }
-
-  .unchanged {
-    color: var(--ink-soft);
   }
 
   .keys li {
@@ -128,16 +114,5 @@
     grid-template-columns: auto 1fr;
     gap: 6px var(--space-3);
     align-items: center;
-  }
-
-  dt {
-    color: var(--ink-faint);
-    font-size: var(--text-small);
-  }
-
-  dd {
-    display: flex;
-    align-items: center;
-    gap: 6px;
   }
 </style>

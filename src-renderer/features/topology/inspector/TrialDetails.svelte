@@ -124,7 +124,7 @@
       {text.leave}
     </button>
   </div>
-  {#if !isOver && doneCount > 0 && leaveHint !== undefined}<small>{leaveHint}</small>{/if}
+  {#if !isOver && doneCount > 0 && leaveHint !== undefined}<small class="text-faint text-small">{leaveHint}</small>{/if}
 </div>
 
 <style>
@@ -188,11 +188,6 @@
 
   .next {
     width: 100%;
-  }
-
-  small {
-    color: var(--ink-faint);
-    font-size: var(--text-small);
   }
 
   .end {

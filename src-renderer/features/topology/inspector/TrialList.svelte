@@ -17,16 +17,18 @@
 </script>
 
 {#if offered.length > 0 || current !== undefined}
-  <section data-testid="trials">
+  <section class="stack-1" data-testid="trials">
     <h3 class="eyebrow">{text.heading}</h3>
-    <p>{isAllowed ? text.lead : text.notHere}</p>
+    <p class="text-note">{isAllowed ? text.lead : text.notHere}</p>
     {#if isAllowed}
       <ul>
         {#each current !== undefined && !offered.some((id) => id === current.id) ? [current.id, ...offered] : offered as id (id)}
           <li>
             <button type="button" data-testid="trial-{id}" onclick={() => void openTrial(id, app)}>
               <Icon name="play" size={12} /><span>{trialWords(id, app.messages).title}</span>
-              {#if current?.id === id}<small>{text.progress(app.trials.doneCount, current.steps.length)}</small>{/if}
+              {#if current?.id === id}<small class="text-note">
+                  {text.progress(app.trials.doneCount, current.steps.length)}
+                </small>{/if}
             </button>
           </li>
         {/each}
@@ -36,17 +38,6 @@
 {/if}
 
 <style>
-  section {
-    display: grid;
-    gap: var(--space-1);
-  }
-
-  p,
-  small {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-  }
-
   button {
     display: grid;
     grid-template-columns: auto 1fr auto;

@@ -31,12 +31,12 @@
 </script>
 
 {#if isBarred(app)}
-  <small role="status" data-testid="trial-barred">{app.messages.lessons.barred}</small>
+  <small class="text-faint text-small" role="status" data-testid="trial-barred">{app.messages.lessons.barred}</small>
 {:else if step.command !== undefined && step.at !== undefined}
   <div class="command">
     <code>{step.command}</code><CopyButton text={() => step.command ?? ''} label={app.messages.app.copy} />
   </div>
-  <div class="actions">
+  <div class="actions flex-row flex-wrap">
     <button
       type="button"
       class="button primary"
@@ -46,10 +46,12 @@
     >
       <Icon name="terminal" size={14} />{step.isOpenEnded === true ? text.typeOpen : text.type}
     </button>
-    <small role="status">{isWaiting ? text.waiting : text.at(displayAddress(step.at))}</small>
+    <small class="text-faint text-small" role="status">
+      {isWaiting ? text.waiting : text.at(displayAddress(step.at))}
+    </small>
   </div>
 {:else if step.action !== undefined}
-  <div class="actions">
+  <div class="actions flex-row flex-wrap">
     <button
       type="button"
       class="button primary"
@@ -59,7 +61,7 @@
     >
       {app.messages.lessons.actions[step.action.kind]}
     </button>
-    <small role="status">{isWaiting ? text.waiting : ''}</small>
+    <small class="text-faint text-small" role="status">{isWaiting ? text.waiting : ''}</small>
   </div>
 {:else}
   {#if sandbox !== undefined}
@@ -67,7 +69,7 @@
         command="slotscope sandbox fault {shellWord(sandbox.name)} restart {port}"
       />{/each}
   {/if}
-  <small role="status">{text.waiting}</small>
+  <small class="text-faint text-small" role="status">{text.waiting}</small>
 {/if}
 
 <style>
@@ -86,17 +88,5 @@
     min-width: 0;
     padding: 4px 0;
     overflow-wrap: anywhere;
-  }
-
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-  }
-
-  small {
-    color: var(--ink-faint);
-    font-size: var(--text-small);
   }
 </style>

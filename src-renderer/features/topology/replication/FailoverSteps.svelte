@@ -46,9 +46,9 @@
   }
 </script>
 
-<section aria-label={title} data-testid="failover" data-outcome={story?.outcome ?? 'none'}>
+<section class="stack-2" aria-label={title} data-testid="failover" data-outcome={story?.outcome ?? 'none'}>
   <h4 class={story?.outcome}>{title}</h4>
-  {#if story?.gaveUp !== undefined}<p class="gave-up">
+  {#if story?.gaveUp !== undefined}<p class="gave-up text-faint text-small">
       {i18n.messages.sentinelEvents.told(story.gaveUp.sentinel, eventText(story.gaveUp, i18n.messages))}
     </p>{/if}
   <ol>
@@ -64,25 +64,20 @@
           <ul>
             {#each actions as action (action.sentinel)}
               <li>
-                <span class="mono">{textOf(step, action)}</span><small>
+                <span class="mono">{textOf(step, action)}</span><small class="text-faint text-small">
                   {text.story.since(formatDuration(action.atMs - (story?.startedAtMs ?? action.atMs)))}
                 </small>
               </li>
             {/each}
           </ul>
         {/if}
-        <p>{text.stepHints[step]}</p>
+        <p class="text-faint text-small">{text.stepHints[step]}</p>
       </li>
     {/each}
   </ol>
 </section>
 
 <style>
-  section {
-    display: grid;
-    gap: var(--space-2);
-  }
-
   h4 {
     font-size: var(--text-body);
     font-weight: 600;
@@ -150,12 +145,6 @@
     gap: 6px;
     align-items: baseline;
     justify-content: space-between;
-  }
-
-  small,
-  p {
-    color: var(--ink-faint);
-    font-size: var(--text-small);
   }
 
   p {

@@ -47,7 +47,7 @@
   {#each groups as group (group.name)}
     {@const trouble = group.isPartlyKnown ? undefined : troubleOf(group)}
     <section>
-      <h3>{text.group(group.name, primaryOf(group))}</h3>
+      <h3 class="text-large text-strong">{text.group(group.name, primaryOf(group))}</h3>
       <p>
         <WithTerms
           text={group.isPartlyKnown
@@ -79,11 +79,6 @@
     display: grid;
     gap: var(--space-3);
     padding-bottom: var(--space-5);
-  }
-
-  h3 {
-    font-size: var(--text-large);
-    font-weight: 600;
   }
 
   p {
