@@ -6,7 +6,7 @@ import { renderEn } from './messages/en.ts'
 import { topologyInsightEn } from '../features/topology/texts/topology-insight-en.ts'
 import { terminalEn } from '../features/terminal/texts/terminal-en.ts'
 import { connectEn } from '../features/connect/texts/connect-en.ts'
-import { traceLabEn } from '../features/trace/texts/trace-lab-en.ts'
+import { traceEn } from '../features/trace/texts/trace-en.ts'
 import { replicationEn } from '../features/topology/replication/texts/replication-en.ts'
 import { lessonsEn } from '../features/learn/texts/lessons-en.ts'
 import { termsEn } from '../features/learn/texts/terms-en.ts'
@@ -27,19 +27,27 @@ import { metricsEn } from '../features/metrics/texts/metrics-en.ts'
 import { listeningEn } from '../features/metrics/listening/texts/listening-en.ts'
 import { homeEn } from '../features/home/texts/home-en.ts'
 import { gossipEn } from '../features/gossip/texts/gossip-en.ts'
+import { labEn } from '../features/lab/texts/lab-en.ts'
+import { startEn } from '../features/sandbox/texts/start-en.ts'
+import { slotsEn } from '../features/slots/texts/slots-en.ts'
 import { withoutClusterEn } from '../features/topology/replication/texts/without-cluster-en.ts'
+import { topologyEn } from '../features/topology/texts/topology-en.ts'
 
 /* English, and the shape every other language has to have. */
 
 export const en = {
   /** A message of the services. */
   render: renderEn,
+  ...slotsEn,
+  ...labEn,
+  ...topologyEn,
+  ...startEn,
   ...adviceEn,
   ...sandboxNodesEn,
   ...changesEn,
   ...actionsEn,
   ...terminalEn,
-  ...traceLabEn,
+  ...traceEn,
   ...topologyInsightEn,
   ...connectEn,
   ...withoutClusterEn,
@@ -106,47 +114,6 @@ export const en = {
   },
   connectionStatus: { connecting: 'connecting', open: 'open', broken: 'connection lost', closed: 'closed' },
   sandboxStatus: { starting: 'starting', ready: 'ready', stopping: 'stopping', stopped: 'stopped', failed: 'failed' },
-  start: {
-    heading: 'A real cluster on this machine, in about a second',
-    lead: 'Three primaries with one replica each, wire-compatible with Redis. There is nothing else to install, and your data is kept until you delete it.',
-    button: 'Start a cluster',
-    again: 'Try again',
-    orConnect: 'or connect to a running cluster',
-    goOn: (names: string) => `Open again: ${names}`,
-    thenHeading: 'Then try this',
-    progress: {
-      ports: 'Finding free ports',
-      nodes: 'Starting nodes',
-      create: 'Creating the cluster',
-      agree: 'Waiting for all nodes to agree',
-      ready: 'Ready',
-    },
-    readyIn: (time: string) => `ready in ${time}`,
-    failed: 'The sandbox did not start',
-    optionsTitle: 'Start a sandbox',
-    name: 'Name',
-    namePlaceholder: 'chosen for you',
-    nameInvalid: 'Use up to 40 letters (a–z), digits, spaces, _ or -, and start with a letter or digit.',
-    mode: 'What to start',
-    modes: { cluster: 'Cluster', replication: 'Replication', sentinel: 'Sentinel', empty: 'Empty nodes' },
-    modeHints: {
-      cluster: 'Primaries share the keys, and their replicas stand by',
-      replication: 'One primary, copied by its replicas',
-      sentinel: 'Three sentinels replace the primary when it fails',
-      empty: 'The nodes for a cluster, which you join yourself',
-    },
-    masters: 'Primaries',
-    replicas: 'Replicas',
-    replicasEach: 'Replicas each',
-    chain: 'As a chain: each replica copies from the one before it',
-    port: 'First port',
-    portPlaceholder: 'any free',
-    engine: 'Engine',
-    engines: { embedded: 'Built in', 'redis-server': 'redis-server', 'valkey-server': 'valkey-server' },
-    engineHint: { embedded: 'Runs inside Slotscope', external: 'Installed on this machine' },
-    total: (nodes: number) => `${plural(nodes, 'node')} in total`,
-    submit: 'Start',
-  },
   errors: {
     BAD_REQUEST: 'This input is not valid.',
     NOT_FOUND: 'It no longer exists.',
@@ -184,103 +151,6 @@ export const en = {
     figures: 'Figures',
     home: 'Home',
   },
-  topology: {
-    label: 'Cluster topology',
-    graph: 'Graph',
-    table: 'Table',
-    viewMode: 'Show as',
-    loading: 'Asking the cluster for its nodes…',
-    noConnection: 'No cluster selected',
-    noConnectionHint: 'Start a sandbox or connect to a cluster to see its shards here.',
-    brokenConnection: 'This cluster cannot be reached',
-    stateLabel: 'Cluster state',
-    states: { ok: 'ok', fail: 'fail', unknown: 'unknown' },
-    slotsServed: (assigned: string, total: string) => `${assigned} of ${total} slots served`,
-    slotsShort: 'slots',
-    howNodesAgree:
-      'A node marks one that does not answer as PFAIL, and a quorum makes that FAIL. Of two claims to a slot, the one with the higher epoch wins.',
-    epoch: (epoch: string) => `epoch ${epoch}`,
-    role: { primary: 'primary', replica: 'replica', unknown: 'role unknown' },
-    health: {
-      ok: 'ok',
-      pfail: 'possibly failed',
-      fail: 'failed',
-      handshake: 'handshake',
-      noaddr: 'no address',
-      unreachable: 'unreachable',
-      unknown: 'unknown',
-    },
-    keys: (count: string) => (count === '1' ? '1 key' : `${count} keys`),
-    lag: (bytes: string) => `${bytes} behind`,
-    inSync: 'in sync',
-    noSlots: 'no slots',
-    slotsLost: (count: string) => (count === '1' ? '1 slot not served' : `${count} slots not served`),
-    replaced: 'former primary',
-    replacedShort: 'replaced',
-    replacedBy: (address: string) => `former primary, replaced by ${address}`,
-    looseNodes: 'Not in a shard',
-    missingPrimary: 'primary not listed',
-    becamePrimary: 'now primary',
-    becameReplica: 'now replica',
-    moving: (count: number) => `${plural(count, 'slot')} migrating`,
-    movingOneEnd: 'marked on one node only',
-    nodeLabel: (address: string, role: string, shard: string, health: string) =>
-      `${address}, ${role}${shard === '' ? '' : ` of shard ${shard}`}, ${health}`,
-    ringLabel: (shards: number) => `Ring of all 16,384 slots, divided among ${plural(shards, 'shard')}`,
-    columns: {
-      shard: 'Shard',
-      node: 'Node',
-      role: 'Role',
-      health: 'Health',
-      slots: 'Slots',
-      share: 'Share',
-      keys: 'Keys',
-      lag: 'Lag',
-      epoch: 'Epoch',
-      version: 'Version',
-    },
-    staleView: (address: string) => `as ${address} sees it`,
-  },
-  inspector: {
-    label: 'Inspector',
-    cluster: 'Cluster',
-    shard: (letter: string) => `Shard ${letter}`,
-    node: 'Node',
-    trace: 'Trace',
-    empty: 'Select a node, a shard or a trace to see its details.',
-    address: 'Address',
-    busPort: 'Bus port',
-    hostname: 'Host name',
-    ip: 'IP address',
-    nodeId: 'Node ID',
-    role: 'Role',
-    replicaOf: 'Replica of',
-    health: 'Health',
-    link: 'Bus link',
-    linkState: { connected: 'connected', disconnected: 'disconnected' },
-    configEpoch: 'Config epoch',
-    currentEpoch: 'Current epoch',
-    server: 'Server',
-    keys: 'Keys',
-    lag: 'Lag',
-    slots: 'Slots',
-    ranges: 'Ranges',
-    migrating: 'Migrating',
-    importing: 'Importing',
-    state: 'State',
-    primaries: 'Primaries',
-    replicas: 'Replicas',
-    uncovered: 'Not served',
-    viewOf: 'Seen by',
-    openTerminal: 'Open terminal on this node',
-    runCheck: 'Check this cluster',
-    checking: 'Checking…',
-    checkClean: 'All nodes agree, and all 16,384 slots have an owner.',
-    findings: (count: number) => `${plural(count, 'problem')} found`,
-    command: 'Equivalent command',
-    back: 'Back to the cluster',
-    more: (count: number) => `+${count} more`,
-  },
   dock: {
     label: 'Bottom panel',
     terminal: 'Terminal',
@@ -288,126 +158,6 @@ export const en = {
     changes: 'Changes',
     hide: 'Hide panel',
     show: 'Show panel',
-  },
-  terminal: {
-    label: (name: string) => `Terminal: ${name}`,
-    tabs: 'Terminals',
-    add: 'New terminal',
-    close: (name: string) => `Close terminal ${name}`,
-    none: 'A redis-cli for your cluster',
-    noneHint:
-      'It follows redirects as redis-cli -c does, and shows each of them. Try :masters dbsize to ask all primaries at once, or trib check.',
-    needsConnection: 'Start a sandbox or connect to a cluster first.',
-    open: 'Open terminal',
-    closed: (reason: string) => `This session has ended${reason === '' ? '' : `: ${reason}`}.`,
-    reopen: 'Open again',
-    wayOut: 'leaves the terminal',
-  },
-  trace: {
-    label: 'Traced commands',
-    filter: 'Show',
-    all: 'All',
-    redirected: 'Redirected',
-    errors: 'Errors',
-    search: 'Filter by command, key, slot or node',
-    clear: 'Clear',
-    copyAll: 'Copy all',
-    copyOne: 'Copy as text',
-    counters: { commands: 'commands', moved: 'MOVED', ask: 'ASK', errors: 'errors' },
-    dropped: (count: string) => `${count} traces are missing here, because they came too fast to be kept.`,
-    empty: 'No commands yet',
-    emptyHint:
-      'Run a command in the terminal. You will see each of its hops here: which node was asked, what it answered, and why.',
-    noMatch: 'No matching traces.',
-    noConnection: 'Start a sandbox or connect to a cluster first.',
-    hop: (place: string, reply: string, time: string) => `${place} answered ${reply} in ${time}`,
-    slot: (slot: number) => `slot ${slot}`,
-    total: 'Total',
-    reason: {
-      connected: 'the session was connected to this node',
-      'slot-table': 'named by the slot table',
-      moved: 'named by MOVED',
-      ask: 'named by ASK, for this command only',
-      tryagain: 'tried again after a pause',
-      random: 'any node will do',
-      broadcast: 'one of several nodes asked at once',
-    },
-    asking: 'ASKING sent first',
-    tableHeading: 'Slot table',
-    tableUnchanged: 'unchanged',
-    before: 'before',
-    after: 'after',
-    notKnown: 'unknown',
-    why: 'Why',
-    keySlots: 'Slot of each key',
-  },
-  why: {
-    direct: (place: string, slot: number | undefined) =>
-      slot === undefined
-        ? `${place} answered. The command has no key, so any node can run it.`
-        : `${place} owns slot ${slot}, so it answered directly.`,
-    plain: (place: string) =>
-      `${place} answered. It does not run in cluster mode, so there are no slots and no redirects.`,
-    broadcast: (place: string) => `The command was sent to several nodes at once. This is the answer from ${place}.`,
-    broadcastRedirect: 'Its redirect was not followed, because the other nodes were asked anyway.',
-    moved: (slot: number, from: string, to: string) => `${from} does not own slot ${slot}; ${to} does.`,
-    movedUpdated: (slot: number, to: string) =>
-      `MOVED is permanent, so the client’s slot table now says ${to} for slot ${slot}, and the next command goes there directly.`,
-    movedStays: (to: string) =>
-      `MOVED is permanent. The terminal now stays connected to ${to} and asks it first, whatever the next key is, as redis-cli -c does.`,
-    replicaMoved: (from: string, to: string) =>
-      `${from} is a replica of ${to}. It redirects all writes there, and reads too unless READONLY was sent on the connection.`,
-    replicaRead: (place: string, slot: number) =>
-      `${place} is a replica of the node that owns slot ${slot}. After READONLY it answers reads itself, but its data may be slightly old.`,
-    replicaRefused: (place: string, primary: string) =>
-      `${place} is a replica${primary === '' ? '' : ` of ${primary}`} and does not accept writes. Send them to its primary.`,
-    ended: (place: string) => `${place} shut down, as the command asked.`,
-    movedKept: 'The slot table already said so. The session was just connected to another node.',
-    movedFailed: 'That node then refused the command.',
-    ask: (slot: number, from: string, to: string) =>
-      `Slot ${slot} is migrating from ${from} to ${to}, and ${from} does not have this key: it has already moved, or never existed. ASKING lets ${to} run this one command although it does not own the slot yet. ` +
-      `The slot table stays as it was, because ${from} owns the slot until the migration ends.`,
-    tryagain: (slot: number | undefined) =>
-      `${slot === undefined ? 'The slot' : `Slot ${slot}`} is migrating, and neither of its two nodes has all keys of this command: some have moved, or do not exist.`,
-    tryagainDone: 'A moment later the command went through.',
-    tryagainGaveUp: 'The command will work once the keys have arrived, at the latest when the migration ends.',
-    crossslot:
-      'A cluster runs a command only if all its keys are in one slot, because only then does one node have them all.',
-    crossslotAdvice: (example: string) =>
-      `Give the keys a common hash tag, so that only the part in braces is hashed: ${example}`,
-    clusterdown: (slot: string, message: string) =>
-      `The cluster refuses ${slot === '' ? 'the command' : `commands for ${slot}`}: ${message} This happens when a slot has no working primary, or when most primaries cannot be reached.`,
-    unreachable: (place: string, message: string) => `${place} could not be reached: ${message}`,
-    loop: (hops: number) =>
-      `After ${hops} hops the nodes were still redirecting to each other, so the client stopped. They disagree about who owns the slot. Check the cluster.`,
-    error: (place: string, code: string) =>
-      `${place} refused the command itself with ${code}. This has nothing to do with redirects.`,
-    unsent: 'The command was not sent, because there was no node to send it to.',
-  },
-  lookup: {
-    label: 'Keys',
-    heading: 'Where does a key live?',
-    lead: 'Enter one key per line. You see which part is hashed, which slot that gives, who owns the slot, and whether the keys can be used in one command.',
-    input: 'Keys, one per line',
-    placeholder: 'user:1000\n{order}:17\n{order}:18',
-    example: 'Try an example',
-    owner: 'Owner',
-    noOwner: '–',
-    noOwnerHint: 'Select a connection to see the owner.',
-    unassigned: 'no owner',
-    tagNote: (tag: string) => `Only the hash tag “${tag}” is hashed.`,
-    wholeKey: 'No hash tag, so the whole key is hashed.',
-    stepHashed: 'hashed',
-    stepSlot: 'slot',
-    together: (keys: number, slot: number) =>
-      `All ${keys} keys are in slot ${slot}, so you can use them in one command, transaction or script.`,
-    crossslot: (slots: number) =>
-      `CROSSSLOT: these keys are in ${slots} different slots, so no command can use them together.`,
-    advice: 'These names share a hash tag, and therefore a slot:',
-    useAdvice: 'Use these names',
-    command: 'Equivalent command',
-    tooMany: (limit: number) => `Only the first ${limit} keys are looked up.`,
-    emptyName: '(empty)',
   },
   palette: {
     label: 'Commands',

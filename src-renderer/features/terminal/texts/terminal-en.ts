@@ -52,4 +52,18 @@ export const terminalEn = {
     cut: (count: number) => `${plural(count, 'more line is', 'more lines are')} not shown.`,
     none: 'No differences.',
   },
+  terminal: {
+    label: (name: string) => `Terminal: ${name}`,
+    tabs: 'Terminals',
+    add: 'New terminal',
+    close: (name: string) => `Close terminal ${name}`,
+    none: 'A redis-cli for your cluster',
+    noneHint:
+      'It follows redirects as redis-cli -c does, and shows each of them. Try :masters dbsize to ask all primaries at once, or trib check.',
+    needsConnection: 'Start a sandbox or connect to a cluster first.',
+    open: 'Open terminal',
+    closed: (reason: string) => `This session has ended${reason === '' ? '' : `: ${reason}`}.`,
+    reopen: 'Open again',
+    wayOut: 'leaves the terminal',
+  },
 }

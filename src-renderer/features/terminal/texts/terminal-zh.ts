@@ -51,4 +51,18 @@ export const terminalZh: Wording<typeof terminalEn> = {
     cut: (count) => `另有 ${count} 行未显示。`,
     none: '没有差异。',
   },
+  terminal: {
+    label: (name) => `终端：${name}`,
+    tabs: '终端',
+    add: '新建终端',
+    close: (name) => `关闭终端 ${name}`,
+    none: '集群专用的 redis-cli',
+    noneHint:
+      '它像 redis-cli -c 一样跟随重定向，并显示每一次重定向。可以试试 :masters dbsize，一次询问所有主节点；或者试试 trib check。',
+    needsConnection: '请先启动沙箱或连接到集群。',
+    open: '打开终端',
+    closed: (reason) => `会话已结束${reason === '' ? '' : `：${reason}`}。`,
+    reopen: '重新打开',
+    wayOut: '离开终端',
+  },
 }

@@ -1,6 +1,6 @@
 import { plural } from '../../../../src-main/shared/plural.ts'
 
-/* English: views side by side, the timeline, the slot map, large clusters. */
+/* English: views side by side, the timeline, large clusters. */
 
 export const topologyInsightEn = {
   insight: {
@@ -125,57 +125,5 @@ export const topologyInsightEn = {
       state: (state: string) => `state: ${state}`,
       viewer: (before: string, after: string) => `now seen from ${after}, because ${before} did not answer`,
     },
-  },
-  slots: {
-    tab: 'Slots',
-    label: 'Slot map',
-    map: 'Map of all 16,384 slots, 128 per row. Arrow keys move between slots, Shift extends the selection, Enter shows the keys, plus and minus zoom.',
-    metrics: { owner: 'Owner', keys: 'Keys', memory: 'Memory', cpu: 'CPU', traffic: 'Traffic' },
-    metricLabel: 'Colour by',
-    notServed: {
-      keys: 'Counting keys…',
-      memory: 'No node here reports memory per slot. Recent Redis versions do, with cluster-slot-stats-enabled.',
-      cpu: 'No node here reports CPU time per slot. Valkey 8 and Redis 8.2 do, with cluster-slot-stats-enabled.',
-      traffic: 'No node here reports traffic per slot. Valkey 8 and Redis 8.2 do, with cluster-slot-stats-enabled.',
-    },
-    counted: (known: string, source: string) => `${known} slots read with ${source}`,
-    find: 'Key or slot number',
-    findHint: 'Enter a slot number, or a key to go to its slot. Put a key that is a number in quotes.',
-    go: 'Go',
-    beyond: 'Slots go from 0 to 16383.',
-    slot: (slot: number) => `Slot ${slot}`,
-    range: (first: number, last: number) => `Slots ${first}–${last}`,
-    slotCount: (count: string) => (count === '1' ? '1 slot' : `${count} slots`),
-    owner: 'Owner',
-    owners: 'Owners',
-    nobody: 'no owner',
-    unserved: 'No owner',
-    share: 'Share',
-    keys: 'Keys',
-    values: { keys: 'Keys', memory: 'Memory', cpu: 'CPU time', traffic: 'Traffic' },
-    keyCount: (count: string) => (count === '1' ? '1 key' : `${count} keys`),
-    cpu: (micros: string) => `${micros} µs/s`,
-    traffic: (bytes: string) => `${bytes}/s`,
-    moving: (from: string, to: string) => `Migrating from ${from} to ${to}`,
-    movingCount: (count: number) => `${plural(count, 'slot')} migrating`,
-    nothingChosenHint: 'Click a slot, or drag to select several. Double-click a slot or press Enter to see its keys.',
-    showKeys: 'Show keys',
-    readingKeys: 'Reading keys…',
-    noKeys: 'This slot has no keys.',
-    keysAt: (count: string, address: string) => `${count} at ${address}`,
-    importingAt: (count: string, address: string) => `${count} already at ${address}, which is importing the slot`,
-    firstKeys: (count: number) => `The first ${count}:`,
-    keyColumns: { key: 'Key', type: 'Type', ttl: 'TTL', size: 'Size' },
-    noExpiry: 'none',
-    lookUp: 'Look up in the lab',
-    toMap: 'Show on the slot map',
-    zoomIn: 'Zoom in',
-    zoomOut: 'Zoom out',
-    fit: 'Show all',
-    legendUnserved: 'not served',
-    legendUnknown: 'unknown',
-    needsConnection: 'A map of every slot',
-    needsConnectionHint:
-      'Start a sandbox or connect to a cluster to see who owns each slot, how many keys it has, and which slots are migrating.',
   },
 }

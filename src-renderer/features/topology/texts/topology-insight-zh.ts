@@ -2,7 +2,7 @@ import type { Wording } from '../../../i18n/en.ts'
 import { durationZh, listZh } from '../../../i18n/forms-zh.ts'
 import type { topologyInsightEn } from './topology-insight-en.ts'
 
-/* 简体中文：各节点视角、时间线、槽分布图、大型集群。 */
+/* 简体中文：各节点视角、时间线、大型集群。 */
 
 export const topologyInsightZh: Wording<typeof topologyInsightEn> = {
   insight: {
@@ -118,56 +118,5 @@ export const topologyInsightZh: Wording<typeof topologyInsightEn> = {
       state: (state) => `状态：${state}`,
       viewer: (before, after) => `${before} 没有响应，改为显示 ${after} 的视角`,
     },
-  },
-  slots: {
-    tab: '槽',
-    label: '槽分布图',
-    map: '全部 16,384 个槽，每行 128 个。方向键在槽间移动，Shift 键扩展选择，回车键显示其中的键，加减键缩放。',
-    metrics: { owner: '所属节点', keys: '键', memory: '内存', cpu: 'CPU', traffic: '流量' },
-    metricLabel: '着色依据',
-    notServed: {
-      keys: '正在统计键数…',
-      memory: '这里没有节点提供每个槽的内存用量。较新的 Redis 开启 cluster-slot-stats-enabled 后可以提供。',
-      cpu: '这里没有节点提供每个槽的 CPU 时间。Valkey 8 和 Redis 8.2 开启 cluster-slot-stats-enabled 后可以提供。',
-      traffic: '这里没有节点提供每个槽的流量。Valkey 8 和 Redis 8.2 开启 cluster-slot-stats-enabled 后可以提供。',
-    },
-    counted: (known, source) => `已用 ${listZh(source)} 读取 ${known} 个槽`,
-    find: '键或槽号',
-    findHint: '输入槽号，或输入键以跳到它所在的槽。如果键本身是数字，请加引号。',
-    go: '前往',
-    beyond: '槽号的范围是 0 到 16383。',
-    slot: (slot) => `槽 ${slot}`,
-    range: (first, last) => `槽 ${first}–${last}`,
-    slotCount: (count) => `${count} 个槽`,
-    owner: '所属节点',
-    owners: '所属节点',
-    nobody: '未分配',
-    unserved: '未分配',
-    share: '占比',
-    keys: '键',
-    values: { keys: '键', memory: '内存', cpu: 'CPU 时间', traffic: '流量' },
-    keyCount: (count) => `${count} 个键`,
-    cpu: (micros) => `${micros} 微秒/秒`,
-    traffic: (bytes) => `${bytes}/秒`,
-    moving: (from, to) => `正从 ${from} 迁移到 ${to}`,
-    movingCount: (count) => `${count} 个槽迁移中`,
-    nothingChosenHint: '点击一个槽，或拖动选择多个。双击一个槽或按回车键，即可查看其中的键。',
-    showKeys: '显示键',
-    readingKeys: '正在读取键…',
-    noKeys: '这个槽中没有键。',
-    keysAt: (count, address) => `${address} 上有 ${count}`,
-    importingAt: (count, address) => `${address}（正在导入该槽）上已有 ${count}`,
-    firstKeys: (count) => `前 ${count} 个：`,
-    keyColumns: { key: '键', type: '类型', ttl: 'TTL', size: '大小' },
-    noExpiry: '无',
-    lookUp: '在实验室中查询',
-    toMap: '在槽分布图上显示',
-    zoomIn: '放大',
-    zoomOut: '缩小',
-    fit: '显示全部',
-    legendUnserved: '不可用',
-    legendUnknown: '未知',
-    needsConnection: '所有槽的分布图',
-    needsConnectionHint: '启动沙箱或连接到集群，即可查看每个槽属于哪个节点、有多少键，以及哪些槽正在迁移。',
   },
 }

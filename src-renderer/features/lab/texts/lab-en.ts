@@ -1,112 +1,6 @@
 import { plural } from '../../../../src-main/shared/plural.ts'
 
-/* English: the key-slot lab, and the trace panel except for its list. */
-
-export const traceLabEn = {
-  traceView: {
-    modes: 'Show traces as',
-    list: 'List',
-    sequence: 'Sequence',
-    counters: 'Counters',
-    clients: 'Applications',
-    searchHint: 'You can also search for slot:9252  node:7001  key:user  >5ms',
-    node: 'Node',
-    anyNode: 'any node',
-    export: 'Export…',
-    exportTitle: 'Export traces',
-    exportLead: (count: number) => `${plural(count, 'trace')}, filtered as in the list.`,
-    format: 'Format',
-    formats: { json: 'JSON', mermaid: 'Mermaid', text: 'Text' },
-    save: 'Save file',
-    tooLong: 'Only the beginning is shown here. Copying and saving include everything.',
-    client: 'client',
-    play: 'Play',
-    pause: 'Pause',
-    back: 'Previous step',
-    forward: 'Next step',
-    showAll: 'Show all',
-    step: (at: number, of: number) => `Step ${at} of ${of}`,
-    diagram: (command: string) => `Sequence of ${command}`,
-    tableSame: 'slot table: unchanged',
-    tableRead: 'slot table: read again',
-    tableNow: (slot: number, owner: string) => `slot table: ${slot} → ${owner}`,
-    say: {
-      connected: (place: string) => `The client is connected to ${place}, so it sends the command there first.`,
-      'slot-table': (place: string) => `The client’s slot table says ${place}, so it sends the command there.`,
-      moved: (place: string) => `MOVED named ${place}, so the client sends the same command there.`,
-      ask: (place: string) => `ASK named ${place}, so the client sends this one command there.`,
-      tryagain: (place: string) => `After a pause, the client sends the command to ${place} again.`,
-      random: (place: string) =>
-        `The first node could not be reached. The command has no key, so any other node will do: ${place}.`,
-      broadcast: (place: string) => `The command goes to several nodes at once, and ${place} is one of them.`,
-      asking: (place: string) =>
-        `The client sends ASKING first. Without it, ${place} would answer MOVED, because it does not own the slot yet.`,
-      reply: (place: string) => `${place} runs the command and replies.`,
-      movedReply: (place: string, slot: number, to: string) =>
-        `${place} does not own slot ${slot}. It answers MOVED with the owner: ${to}.`,
-      replicaMoved: (place: string, to: string) =>
-        `${place} is a replica. It redirects writes to its primary ${to}, and reads too unless READONLY was sent first.`,
-      ended: (place: string) => `${place} shut down, as the command asked.`,
-      askReply: (place: string, slot: number, to: string) =>
-        `${place} still owns slot ${slot} but does not have the key. Either the key has already moved to ${to}, or it does not exist.`,
-      tryagainReply: (place: string) =>
-        `${place} does not have all keys of this command, because some have moved or do not exist. The command cannot run now.`,
-      crossslotReply: (place: string) => `${place} refuses the command, because its keys are in different slots.`,
-      clusterdownReply: (place: string) =>
-        `${place} refuses the command, because the cluster cannot serve this slot now.`,
-      unreachable: (place: string) => `${place} did not answer.`,
-      error: (place: string) => `${place} answers with an error from the command itself.`,
-      tableChanged: (slot: number, to: string) =>
-        `The client updates its slot table: slot ${slot} belongs to ${to}. Next time it goes there directly.`,
-      tableNoted: (slot: number, to: string) =>
-        `A client with a slot table would now note that slot ${slot} belongs to ${to}. The terminal has no such table: like redis-cli -c, it simply stays on that node.`,
-      tableRead:
-        'The node could not be reached, so the client reads the whole slot table again from another node (CLUSTER SLOTS).',
-      tableReadChanged: (slot: number, to: string) =>
-        `The node could not be reached, so the client reads the whole slot table again from another node (CLUSTER SLOTS). Slot ${slot} now belongs to ${to}.`,
-      tableSame: 'The slot table stays as it was.',
-    },
-    byNode: 'By node',
-    bySlot: 'By slot',
-    nothingCounted: 'No commands yet',
-    nothingCountedHint: 'Commands sent from here are counted by node and by slot.',
-    columns: {
-      node: 'Node',
-      slot: 'Slot',
-      hops: 'Requests',
-      commands: 'Commands',
-      moved: 'MOVED',
-      ask: 'ASK',
-      errors: 'Errors',
-      mean: 'Mean',
-      slowest: 'Slowest',
-    },
-    showOnly: (what: string) => `Show only traces of ${what}`,
-    moreSlots: (shown: number, all: number) => `The ${shown} busiest of ${all} slots.`,
-    watch: 'Watch applications',
-    watching: 'Watching',
-    stopWatching: 'Stop watching',
-    watchTitle: 'Who else is being redirected?',
-    watchHint:
-      'The nodes of this sandbox can report every MOVED, ASK and CROSSSLOT that they send to any client, including your own application. Nothing is recorded until you start watching.',
-    realServer: 'These nodes cannot report redirects',
-    realServerHint:
-      'A real server does not say which clients it redirects. To see them, run your application against a sandbox with built-in nodes.',
-    noneYet: 'No client has been redirected yet',
-    noneYetHint: (port: string) =>
-      `Connect your application to ${port}. If it names its connections (CLIENT SETNAME), you will find it here by that name.`,
-    unnamed: 'unnamed',
-    application: 'Application',
-    connections: 'Connections',
-    refused: 'Refused',
-    repeated: 'Repeated MOVED',
-    repeatedHint: 'MOVED replies that told this application something it had been told before',
-    doesNotLearn: (label: string) =>
-      `${label} gets the same MOVED over and over. It does not update its slot table after a redirect.`,
-    newest: 'Latest redirects',
-    notShown: (count: string) => `${count} more came too fast to be listed, but they are counted.`,
-    lost: (count: string) => `${count} came too fast to be recorded.`,
-  },
+export const labEn = {
   lab: {
     label: 'Key-slot lab',
     pages: {
@@ -239,5 +133,30 @@ export const traceLabEn = {
       tryKeys: 'Try',
       openWarning: 'Finish or undo the migration before you leave.',
     },
+  },
+  lookup: {
+    label: 'Keys',
+    heading: 'Where does a key live?',
+    lead: 'Enter one key per line. You see which part is hashed, which slot that gives, who owns the slot, and whether the keys can be used in one command.',
+    input: 'Keys, one per line',
+    placeholder: 'user:1000\n{order}:17\n{order}:18',
+    example: 'Try an example',
+    owner: 'Owner',
+    noOwner: '–',
+    noOwnerHint: 'Select a connection to see the owner.',
+    unassigned: 'no owner',
+    tagNote: (tag: string) => `Only the hash tag “${tag}” is hashed.`,
+    wholeKey: 'No hash tag, so the whole key is hashed.',
+    stepHashed: 'hashed',
+    stepSlot: 'slot',
+    together: (keys: number, slot: number) =>
+      `All ${keys} keys are in slot ${slot}, so you can use them in one command, transaction or script.`,
+    crossslot: (slots: number) =>
+      `CROSSSLOT: these keys are in ${slots} different slots, so no command can use them together.`,
+    advice: 'These names share a hash tag, and therefore a slot:',
+    useAdvice: 'Use these names',
+    command: 'Equivalent command',
+    tooMany: (limit: number) => `Only the first ${limit} keys are looked up.`,
+    emptyName: '(empty)',
   },
 }
