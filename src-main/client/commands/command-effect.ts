@@ -1,6 +1,7 @@
 import { asciiLower, asciiUpper } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { Message } from '../../shared/message.ts'
+import { textFromRawBytes } from '../../shared/text.ts'
 import { clientMessages } from '../messages.ts'
 import type { CommandTable } from './command-table.ts'
 
@@ -156,5 +157,5 @@ export function refusalOf(args: readonly Bytes[], table: CommandTable | undefine
 }
 
 function refused(args: readonly Bytes[], why: Message): Message {
-  return clientMessages.notSent(asciiUpper((args[0] ?? '').slice(0, 64)), why)
+  return clientMessages.notSent(textFromRawBytes(asciiUpper((args[0] ?? '').slice(0, 64))), why)
 }

@@ -2,13 +2,13 @@ import { asciiLower } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { formatAddress, sameAddress, type NodeAddress } from '../../shared/address.ts'
-import { english } from '../../shared/message.ts'
 import { CommandRun, type NodeDirectory, type RedirectListener, type RoutingMode, type RunHost } from './command-run.ts'
 import { CommandTable } from '../commands/command-table.ts'
 import { foreignFailure, ConnectFailure } from '../connect-failure.ts'
 import type { NetworkPath } from '../transport/network-path.ts'
 import { ConnectionPool } from '../connection-pool.ts'
 import type { Credentials } from '../credentials.ts'
+import { localError } from '../local-error.ts'
 import { clientMessages } from '../messages.ts'
 import { MAX_REDIRECTS } from '../next-hop.ts'
 import type { CommandTrace, Hop } from './hop-trace.ts'
@@ -181,7 +181,7 @@ export class ClusterClient {
     const connection = await this.connectionTo(this.at)
     await guard.learn(this.at, (command) => connection.send(command, HOUSEKEEPING_TIMEOUT_MS))
     const refusal = guard.refusal(this.at, args)
-    return refusal && english(refusal)
+    return refusal && localError(refusal).message
   }
 
   /** The owner of a slot by the slot table; undefined if the table has none. */

@@ -217,7 +217,7 @@ export class KeyReader {
   #judgeHash(before: Piece, delivery: Delivery): { now: Piece; isWhole: boolean } {
     const [hpttl, , , hpttlAfter] = delivery.replies
     const replies = delivery.replies.slice(1, 3)
-    const lacksCommand = hpttl?.type === 'error' && isUnknownCommand(hpttl.message)
+    const lacksCommand = hpttl?.type === 'error' && isUnknownCommand(reasonOf(hpttl))
     const failed = (lacksCommand ? replies : delivery.replies).find((reply) => reply.type === 'error')
     if (failed !== undefined)
       throw new KeyTrouble(failed.message.startsWith('WRONGTYPE') ? bulkMessages.changedInRead : reasonOf(failed))

@@ -169,9 +169,7 @@ export class KeyWriter {
     const due = writes.filter(({ result }) => result === undefined)
     const existing =
       this.#replaces && this.#tellsNew
-        ? await this.#sender.deliver(
-            due.map(({ piece: { key } }) => ({ key, commands: [['bulkMessages.exists', key]] })),
-          )
+        ? await this.#sender.deliver(due.map(({ piece: { key } }) => ({ key, commands: [['EXISTS', key]] })))
         : []
     const deliveries = await this.#sender.deliver(due.map((write) => this.#publishRequest(write)))
     due.forEach(
@@ -226,7 +224,7 @@ export class KeyWriter {
       const placing =
         isCopied === true
           ? [
-              ['bulkMessages.exists', draft.name],
+              ['EXISTS', draft.name],
               ['COPY', draft.name, key, ...(this.#replaces ? ['REPLACE'] : [])],
             ]
           : [[this.#replaces ? 'RENAME' : 'RENAMENX', draft.name, key]]

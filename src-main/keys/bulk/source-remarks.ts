@@ -13,6 +13,7 @@ import { ask } from './ask.ts'
 import { hasLostNearlyAll, MIN_KEPT_SHARE, wasEmptied } from './emptying.ts'
 import type { Job } from './job.ts'
 import { isUnknownCommand } from './replies.ts'
+import { reasonOf } from './retrying-sender.ts'
 import { hasOtherHistory, type SourceState, stateAt, wereReset, wipesBetween } from './source-state.ts'
 
 const MAX_NAMED = 32
@@ -110,7 +111,7 @@ async function unreadFieldExpiries(job: Job, { node, hasExpiringFields }: Source
   const [reply] = hasExpiringFields
     ? await ask(job.options.source, node, [['HPTTL', 'slotscope:draft:none', 'FIELDS', '1', 'none']])
     : []
-  return reply?.type === 'error' && isUnknownCommand(reply.text ?? reply.message) ? [bulkMessages.noHpttl] : []
+  return reply?.type === 'error' && isUnknownCommand(reasonOf(reply)) ? [bulkMessages.noHpttl] : []
 }
 
 function replicaGaps(before: SourceState, now: SourceState): Message[] {

@@ -129,4 +129,6 @@ export const moveMessages = defineMessages('move', {
     `Nodes ${nodeId} and ${otherId} still have the same epoch, ${configEpoch}.`,
   keysUnchecked: (source: string) =>
     `Not every key of ${source} could be checked in time. Big ones will be found before their slot is opened.`,
+  atomicUnderWay: (slots: string, source: string, target: string, state: string) =>
+    `An atomic migration of slots ${slots} from ${source} to ${target} is under way: ${state}.`,
 })

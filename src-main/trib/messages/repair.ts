@@ -97,4 +97,5 @@ export const repairMessages = defineMessages('repair', {
     '    This can cause data loss and is rarely what you want to do. If you really want to proceed use the --fix-with-unreachable-masters option.',
   ],
   mayBeRestarting: (nodes: string) => `${nodes} answered a moment ago and does not now; it may be restarting.`,
+  slotsOpen: (slots: string) => `The following slots are open: ${slots}`,
 })

@@ -2,6 +2,7 @@ import type { ClusterView } from '../cluster-view.ts'
 import type { TribListener } from '../event.ts'
 import { runningImports } from '../running-imports.ts'
 import { rangesText } from '../../shared/slots.ts'
+import { moveMessages } from '../messages/move.ts'
 
 /**
  * Names the atomic migrations that are under way. They open no slot and end by themselves, so they are no findings.
@@ -16,7 +17,7 @@ export async function reportMigrations(view: ClusterView, onEvent: TribListener)
     for (const { ranges, sourceId, state } of lists[i]!)
       onEvent({
         kind: 'warning',
-        text: `An atomic migration of slots ${rangesText(ranges)} from ${nameOf(sourceId)} to ${node.name} is under way: ${state}.`,
+        text: moveMessages.atomicUnderWay(rangesText(ranges), nameOf(sourceId), node.name, state),
       })
   }
 }

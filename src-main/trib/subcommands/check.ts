@@ -17,6 +17,7 @@ import type { NodeAccess } from '../../client/target.ts'
 import { reportMigrations } from './check-migrations.ts'
 import { reportReplicaLinks } from './check-replicas.ts'
 import { SLOT_COUNT } from '../../shared/key-slot.ts'
+import { repairMessages } from '../messages/repair.ts'
 
 export interface CheckRequest extends NodeAccess {
   readonly seed: NodeAddress
@@ -120,7 +121,7 @@ function reportOpenSlots(view: ClusterView, onEvent: TribListener, report: Repor
   onEvent({ kind: 'step', text: 'Check for open slots...' })
   const open = openSlotFindings(view)
   open.findings.forEach(report)
-  if (open.slots.length > 0) onEvent({ kind: 'warning', text: `The following slots are open: ${open.slots.join(',')}` })
+  if (open.slots.length > 0) onEvent({ kind: 'warning', text: repairMessages.slotsOpen(open.slots.join(',')) })
 }
 
 function reportCoverage(view: ClusterView, onEvent: TribListener, report: Report): void {

@@ -67,7 +67,7 @@ export const importZh: Translations['import'] = {
   scriptsRun: (source) =>
     `有客户端在 ${source} 上运行脚本。在 Redis 7.0 之前，脚本在切换后仍能写入，而这些写入不会被复制。请先停止这些客户端。`,
   scriptsRan: (source) =>
-    `有客户端在 ${source} 上运行脚本。在 Redis 7.0 之前，脚本在切换后仍能写入，而这些写入不会被复制。请先停止这些客户端。`,
+    `曾有客户端在 ${source} 上运行脚本。在 Redis 7.0 之前，脚本仍能在那里写入，而这些写入不会被复制。`,
   watchesNone: (sentinel) => `哨兵 ${sentinel} 没有监控任何主节点。`,
   watchesSeveral: (sentinel, names) => `哨兵 ${sentinel} 监控的主节点有：${names}。请填写其中一个名称。`,
   watchesOthers: (sentinel, _name, names) => `哨兵 ${sentinel} 监控的主节点有：${names}。请填写其中一个名称。`,

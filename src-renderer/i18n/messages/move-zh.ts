@@ -89,4 +89,5 @@ export const moveZh: Translations['move'] = {
   epochUnknown: (nodeId, configEpoch, otherId) => `节点 ${nodeId} 还不知道节点 ${otherId} 的纪元 ${configEpoch}。`,
   sameEpoch: (nodeId, otherId, configEpoch) => `节点 ${nodeId} 和 ${otherId} 的纪元仍然相同：${configEpoch}。`,
   keysUnchecked: (source) => `未能及时检查 ${source} 的所有键。大键会在迁移其所在的槽之前被发现。`,
+  atomicUnderWay: (slots, source, target, state) => `槽 ${slots} 正在从 ${source} 原子迁移到 ${target}：${state}。`,
 }

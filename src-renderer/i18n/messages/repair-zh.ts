@@ -66,4 +66,5 @@ export const repairZh: Translations['repair'] = {
   awayMeanwhile: (node) => `${node} 在修复期间离线，它负责的槽没有被检查。请在它恢复后再次修复。`,
   unreachablePrimaries: (_what, count) => `有 ${count} 个主节点无法连接。继续修复意味着放弃它们上面的键。`,
   mayBeRestarting: (nodes) => `${nodes} 刚才还有响应，现在没有了，可能正在重启。`,
+  slotsOpen: (slots) => `以下槽处于迁移状态：${slots}`,
 }

@@ -27,6 +27,13 @@ if (!(INSTALLED in globalThis)) {
       return Object.is(one, actual) && Object.is(other, expected) ? undefined : this.equals(one, other, testers)
     },
   ])
+  for (const sample of [expect.stringContaining(''), expect.stringMatching('')]) {
+    const kind = Object.getPrototypeOf(sample)
+    const matches = kind.asymmetricMatch
+    kind.asymmetricMatch = function (actual: unknown) {
+      return matches.call(this, read(actual))
+    }
+  }
   for (const name of ['toBe', 'toEqual', 'toMatch', 'toContain', 'toContainEqual'])
     chai.Assertion.overwriteMethod(
       name,

@@ -326,6 +326,12 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'the checks of bulk wor
       expect(await redis.client.mget('backend:1', 'backuser:1')).toEqual(['mine', 'v'])
     })
 
+    it('knows its own copies when the scan meets them, also if it may replace keys', async () => {
+      await redis.client.mset(...Array.from({ length: 3000 }, (_, at) => [`k${at}`, 'v']).flat())
+      const job = await lab.copy(redis.id, redis.id, { newPrefix: 'bak:', replaces: true })
+      expect([job.state, job.remarks, await redis.client.dbsize()]).toEqual(['complete', [], 6000])
+    })
+
     it('is incomplete if its source starts again empty, but not if it only closes the connection', async () => {
       let server = (await startNodes('redis-8.8', 1, ['--save', '']))[0]!
       try {
