@@ -5,6 +5,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { EmbeddedHost } from '../../../src-main/sandbox/hosts/embedded-host.ts'
 import type { NodeEnd, NodeSpec } from '../../../src-main/sandbox/hosts/node-host.ts'
 import { defaultThreadCount } from '../../../src-main/sandbox/options.ts'
+import { inEnglish } from '../../tools/support/in-english.ts'
 
 /*
  * The host's dealings with its threads, against a worker that speaks the same messages and does as its node's argv says.
@@ -12,7 +13,6 @@ import { defaultThreadCount } from '../../../src-main/sandbox/options.ts'
  */
 const WORKER = `
 import { parentPort } from 'node:worker_threads'
-import { inEnglish } from '../../tools/support/in-english.ts'
 const report = (message) => parentPort.postMessage(message)
 let isFragile = false
 parentPort.on('message', ({ kind, key, argv }) => {
