@@ -12,6 +12,7 @@ import { localError } from './local-error.ts'
 import { clientMessages } from './messages.ts'
 import { noteOwnSocket } from './own-sockets.ts'
 import type { NodeAccess } from './target.ts'
+import { type CertificateExpiry, certificateExpiryOf } from './transport/certificate-expiry.ts'
 import { NetworkPath } from './transport/network-path.ts'
 import type { ReadOnlyGuard } from './transport/read-only-guard.ts'
 import type { NodeStream } from './transport/node-stream.ts'
@@ -105,9 +106,8 @@ export class NodeConnection {
     }
   }
 
-  /** When the server's certificate expires, in Unix ms. Undefined without TLS. */
-  get certificateExpiresAtMs(): number | undefined {
-    return Date.parse((this.socket as Partial<TLSSocket>).getPeerCertificate?.()?.valid_to ?? '') || undefined
+  get certificateExpiry(): CertificateExpiry {
+    return certificateExpiryOf(this.socket as Partial<TLSSocket>)
   }
 
   get isOpen(): boolean {

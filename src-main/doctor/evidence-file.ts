@@ -74,6 +74,7 @@ const server = v.object({
   clients: v.optional(v.array(fields)),
   migrationCount: v.optional(number),
   certificateExpiresAtMs: v.optional(number),
+  issuerExpiresAtMs: v.optional(number),
   groups: v.optional(v.array(v.object({ primary: fields, replicas: v.array(fields), sentinels: v.array(fields) }))),
   needsNoLogin: v.optional(v.boolean()),
   refused: v.optional(v.array(v.picklist(SOURCES))),

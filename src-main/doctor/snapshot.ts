@@ -68,6 +68,8 @@ export interface ServerSnapshot extends Sample {
   /** Atomic slot migrations that have not ended. */
   readonly migrationCount?: number | undefined
   readonly certificateExpiresAtMs?: number | undefined
+  /** Of the first authority in its certificate's chain to expire. */
+  readonly issuerExpiresAtMs?: number | undefined
   /** Only of a sentinel. */
   readonly groups?: readonly MonitoredGroup[] | undefined
   /** A sentinel that refused the login, and answered without it. */

@@ -132,7 +132,7 @@ class Collection {
   async #visit(address: NodeAddress, pool: NodePool): Promise<ServerSnapshot> {
     if (this.#path.isLoopbackElsewhere(address)) throw failureOfDoubt('unproven', address)
     const asker = new ServerAsker(await pool.open(address), this.#refusals)
-    const { certificateExpiresAtMs, needsNoLogin } = asker.connection
+    const { certificateExpiry, needsNoLogin } = asker.connection
     const { info, clusterInfo, view, groups, atMs: firstAtMs } = await this.#sample(asker)
     const restMs = Math.max(0, firstAtMs + this.#sampleMs - performance.now())
     const [details] = await Promise.all([
@@ -149,7 +149,7 @@ class Collection {
       ...sample,
       ...details,
       earlier,
-      certificateExpiresAtMs,
+      ...certificateExpiry,
       needsNoLogin,
       refused,
     }

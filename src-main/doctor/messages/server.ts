@@ -118,7 +118,10 @@ export const serverRuleMessages = defineMessages('serverRule', {
   certificateExpired: (nodes: string, time: string) => `The TLS certificate of ${nodes} expired on ${time}.`,
   certificateExpires: (nodes: string, time: string) => `The TLS certificate of ${nodes} expires on ${time}.`,
   handshakesFail: 'From then on new TLS connections fail, also those between nodes. Open ones keep working.',
+  endsWithIssuer: 'A certificate is valid only as long as those of the authorities in its chain.',
   notRenewed: 'The certificate was not renewed, or the server has not loaded the new files.',
+  renewIssuer:
+    'Renew the authority’s certificate. If it is a root, have all servers and clients trust both the old and the new one before you go on.',
   replaceCertificate: 'Put the renewed certificate and its key in place of the old files.',
   reloadCertificate: 'Load them without a restart. Sentinels have no CONFIG SET: restart those one at a time.',
   keepReplicasRunning: (nodes: string) =>

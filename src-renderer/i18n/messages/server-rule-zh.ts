@@ -99,7 +99,9 @@ export const serverRuleZh: Translations['serverRule'] = {
   certificateExpired: (nodes, time) => `${nodes} 的 TLS 证书已于 ${time} 过期。`,
   certificateExpires: (nodes, time) => `${nodes} 的 TLS 证书将于 ${time} 过期。`,
   handshakesFail: '此后新的 TLS 连接都会失败，包括节点之间的连接。已有连接不受影响。',
+  endsWithIssuer: '只有证书链中各颁发机构的证书都有效，证书才有效。',
   notRenewed: '证书没有续期，或服务器尚未加载新文件。',
+  renewIssuer: '续期颁发机构的证书。如果它是根证书，请先让所有服务器和客户端同时信任新旧两个证书，再继续。',
   replaceCertificate: '用续期后的证书及其私钥替换旧文件。',
   reloadCertificate: '无需重启即可加载。哨兵没有 CONFIG SET，请逐个重启。',
   keepReplicasRunning: (nodes) =>

@@ -14,7 +14,7 @@ export interface Certificates {
 }
 
 /** @param names whom the server's certificate is for, as OpenSSL writes it */
-export function makeCertificates(names = 'IP:127.0.0.1,DNS:redis.test'): Certificates {
+export function makeCertificates(names = 'IP:127.0.0.1,DNS:redis.test', { caDays = 2, days = 2 } = {}): Certificates {
   const folder = mkdtempSync(join(tmpdir(), 'slotscope-tls-'))
   const at = (name: string): string => join(folder, name)
   const openssl = (...args: string[]): void => void execFileSync('openssl', args, { stdio: 'pipe' })
@@ -28,7 +28,7 @@ export function makeCertificates(names = 'IP:127.0.0.1,DNS:redis.test'): Certifi
     '-out',
     at('ca.crt'),
     '-days',
-    '2',
+    String(caDays),
     '-subj',
     '/CN=throwaway CA',
   )
@@ -48,7 +48,7 @@ export function makeCertificates(names = 'IP:127.0.0.1,DNS:redis.test'): Certifi
       '-out',
       at(`${name}.crt`),
       '-days',
-      '2',
+      String(days),
       '-extfile',
       at(`${name}.ext`),
     )
