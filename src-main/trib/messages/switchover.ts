@@ -30,8 +30,8 @@ export const switchoverMessages = defineMessages('switchover', {
   stopped: '*** Stopped before the promotion.',
   stillWrites: (primary: string) =>
     `[ERR] ${primary} goes on changing its data although writes are blocked, as a script or a module can. Stop those first.`,
-  tlsDiffers: (replica: string, successor: string) =>
-    `[ERR] ${replica} and ${successor} differ in tls-replication, so the new link would fail. Give all servers the same value.`,
+  tlsDiffers: (replica: string, successor: string, value: string) =>
+    `[ERR] ${replica} could not replicate ${successor}, which is reached with tls-replication ${value}. Set that at ${replica} too.`,
   sentinelsMayNot: (successor: string, command: string) =>
     `[ERR] The sentinels could not promote ${successor}: their user may not run ${command} there, or the command is renamed.`,
   cannotBlock: (primary: string) =>

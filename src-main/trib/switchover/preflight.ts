@@ -79,7 +79,7 @@ async function refuseFailingLink(replica: TribNode, successor: TribNode): Promis
   await refuseFailingLogin(replica, successor)
   const [own, theirs] = await Promise.all([replica, successor].map((node) => settingOf(node, 'tls-replication')))
   if ((own === 'yes') !== (theirs === 'yes'))
-    throw new TribRefusal('NOT_SYNCED', [switchoverMessages.tlsDiffers(replica.name, successor.name)])
+    throw new TribRefusal('NOT_SYNCED', [switchoverMessages.tlsDiffers(replica.name, successor.name, theirs ?? 'no')])
 }
 
 /** The old primary would go on accepting writes as a replica, and another's own writes do not show in its offset. */

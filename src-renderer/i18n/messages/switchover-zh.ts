@@ -25,8 +25,8 @@ export const switchoverZh: Translations['switchover'] = {
     `之前的主从切换使 ${primary} 一直在拒绝写入。如果这一次被拒绝，slotscope doctor 会说明如何取消。`,
   stopped: '已在提升之前停止。',
   stillWrites: (primary) => `虽然写入已被阻止，${primary} 仍在修改数据，脚本或模块可能这样做。请先停止它们。`,
-  tlsDiffers: (replica, successor) =>
-    `${replica} 和 ${successor} 的 tls-replication 不同，新的复制连接会失败。请让所有服务器使用相同的值。`,
+  tlsDiffers: (replica, successor, value) =>
+    `${replica} 无法复制 ${successor}：连接后者需要 tls-replication ${value}。请在 ${replica} 上也这样设置。`,
   sentinelsMayNot: (successor, command) =>
     `哨兵无法提升 ${successor}：它们的用户无权在那里执行 ${command}，或者该命令已被重命名。`,
   cannotBlock: (primary) =>

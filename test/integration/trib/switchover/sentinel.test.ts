@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { diagnoseLive } from '../../../tools/support/doctor.ts'
 import { startSlotscope } from '../../../tools/support/program.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
@@ -51,6 +52,19 @@ describe.each(KINDS)('trib switchover under sentinels, on %s', { timeout: 180_00
     await nodes[1].call('acl', 'setuser', 'default', '-slaveof')
     expect((await switchover(nodes[1], ...option)).stderr).toContain('may not run SLAVEOF NO ONE')
     expect(await nodes[0].call('set', 'still', 'primary')).toBe('OK')
+  })
+
+  it('is an error for the doctor if the promotion fails while writes are blocked', async () => {
+    const { nodes, sentinels } = await startWatched(kind)
+    const [primary, ...replicas] = nodes
+    for (const replica of replicas) await replica.call('acl', 'setuser', 'default', '-slaveof')
+    await primary.call('config', 'set', 'min-replicas-to-write', 900_000_000)
+    await until('the failover begins', () => sentinels[0].client.call('sentinel', 'failover', 'main'), 60_000)
+    await until('it waits', async () => (await sentinels[0].primary())['failover-state'] === 'wait_promotion')
+    const findings = await diagnoseLive(sentinels.map(addressOf), { sampleMs: 50 })
+    expect(findings.filter(({ severity }) => severity === 'error')).toMatchObject([
+      { rule: 'min-replicas', nodes: [addressOf(primary)] },
+    ])
   })
 
   it('refuses while a replica without a link may have keys of its own', async () => {
