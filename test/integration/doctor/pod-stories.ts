@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { evidenceText, readEvidence } from '../../../src-main/doctor/evidence-file.ts'
 import type { Finding } from '../../../src-main/doctor/finding.ts'
 import { MEMBERSHIP_RULES } from '../../../src-main/doctor/rules/membership/index.ts'
-import { readInputs } from '../../../src-main/doctor/text/read-inputs.ts'
-import { diagnoseText, liveSnapshot } from '../../tools/support/doctor.ts'
+import { diagnoseTexts, liveSnapshot, transcriptOf } from '../../tools/support/doctor.ts'
 import { lacksNamespaces } from '../../tools/support/network-namespace.ts'
 import { PodCluster, type Pod } from '../../tools/support/pod-cluster.ts'
 import { slotscope } from '../../tools/support/program.ts'
@@ -21,19 +20,24 @@ export const causes = (findings: readonly Finding[]) =>
 
 /** The live finding, which must be the only cause also in the collected file and in text. */
 export async function diagnosed(rule: string, pods: readonly Pod[]): Promise<Finding> {
-  const [snapshot, text] = await Promise.all([liveSnapshot(addresses(pods)), diagnoseText(addresses(pods))])
+  const [snapshot, ...texts] = await Promise.all([
+    liveSnapshot(addresses(pods)),
+    ...pods.map(({ address }) => transcriptOf(address)),
+  ])
   const live = findingsOf(snapshot)
   const collected = findingsOf(readEvidence(evidenceText(snapshot)))
-  expect([live, collected, text].map(causes)).toEqual([[rule], [rule], [rule]])
+  expect([live, collected].map(causes)).toEqual([[rule], [rule]])
+  await expectCauseIn(texts, rule)
   const finding = live.find((each) => each.rule === rule)!
   const otherErrors = live.filter((each) => each.severity === 'error' && ![finding, ...finding.symptoms].includes(each))
   expect(otherErrors.map(({ summary }) => String(summary))).toEqual([])
   return finding
 }
 
-export async function pasted(pod: Pod, subcommand: string): Promise<string[]> {
-  const chunks = [Buffer.from(await pod.call('CLUSTER', subcommand))]
-  return causes(findingsOf((await readInputs([{ name: 'pasted', chunks }])).snapshot))
+/** A failure shows the prompts and node lines, since the servers are gone by then. */
+export async function expectCauseIn(texts: readonly string[], rule: string): Promise<void> {
+  const shown = texts.flatMap((text) => text.match(/^.*(?:\d> |connected\b|cluster_stat).*/gm) ?? []).join('\n')
+  expect(causes(await diagnoseTexts(texts)), shown).toEqual([rule])
 }
 
 export async function untilListed(viewers: readonly Pod[], pattern: RegExp, count = 1): Promise<void> {

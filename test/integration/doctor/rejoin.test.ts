@@ -11,7 +11,7 @@ import {
   causes,
   describePods,
   diagnosed,
-  pasted,
+  expectCauseIn,
   restartAt,
   swap,
   trib,
@@ -29,9 +29,9 @@ describePods((story, kind) => {
       diagnosed('addresses-changed', pods),
       diagnoseLive([pods[0].address]),
     ])
-    expect([causes(fromOne), await pasted(pods[0], 'INFO'), await pasted(pods[0], 'NODES')]).toEqual(
-      Array(3).fill(['addresses-changed']),
-    )
+    expect(causes(fromOne)).toEqual(['addresses-changed'])
+    for (const subcommand of ['INFO', 'NODES'])
+      await expectCauseIn([await pods[0].call('CLUSTER', subcommand)], 'addresses-changed')
     await applyRemedy(finding)
     await untilHealthy(pods)
     expect(causes(await diagnoseLive(addresses(pods)))).toEqual([])

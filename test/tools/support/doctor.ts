@@ -40,7 +40,10 @@ export async function diagnoseCollected(addresses: readonly string[], options?: 
 
 /** From what redis-cli prints at each of these servers, as a user would paste it. */
 export async function diagnoseText(addresses: readonly string[], options: DoctorOptions = {}): Promise<Finding[]> {
-  const texts = await Promise.all(addresses.map((address) => transcriptOf(address, options)))
+  return diagnoseTexts(await Promise.all(addresses.map((address) => transcriptOf(address, options))), options)
+}
+
+export async function diagnoseTexts(texts: readonly string[], options: DoctorOptions = {}): Promise<Finding[]> {
   const inputs = texts.flatMap((text, i) => (text === '' ? [] : [input(`node-${i}.txt`, text)]))
   return findingsOf((await readInputs([...inputs, ...logInputs(options)])).snapshot)
 }
