@@ -43,7 +43,7 @@ const BARE_PREFIX = new RegExp(
   String.raw`^(?:[\w.-]+ +\| +)?(?:\[[^\]]{1,120}\] ){0,2}(?:(?:${ANY_TIME}|\d\d:\d\d:\d\d\.\d{3}) )?(?:kernel: )?(?:\\?[*#] )?`,
 )
 /** How a report cites a message: as an item of a list, in bold or italics, in quotes. */
-const CITATION = /^(?:\d{1,2}\. |[-*] )?(?:\*\*|_)?["'“`]?/
+const CITATION = /^(?:\d{1,2}\. |[-*] )?(?:\*\*|_)?(?:["'“`] ?)?/
 /** Times, klog's header, the stream of a container runtime, a pid, a level, and grep's line number. */
 const NOT_A_NAME = anyOf(
   /[IWEF]\d{4} [\d:.]+ +\d+ [\w.-]+:\d+\]/g,

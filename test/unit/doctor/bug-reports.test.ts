@@ -13,7 +13,7 @@ async function found(text: string): Promise<string[]> {
 }
 
 describe('cited log lines', () => {
-  it.each(['"%"', '3. “%”', '- `%`', '**%**', '12:00:00.000 * %', '7:M 01 Mar 12:00:00.000 \\* %'])(
+  it.each(['"%"', '" %"', '3. “%”', '- `%`', '**%**', '12:00:00.000 * %', '7:M 01 Mar 12:00:00.000 \\* %'])(
     'reads %s',
     async (form) => {
       const findings = findingsOf(await read(form.replace('%', 'Asynchronous AOF fsync is taking too long')))
@@ -34,6 +34,14 @@ describe('cited log lines', () => {
 })
 
 describe('cited outputs', () => {
+  it.each(['1', '10', '109', '1092'])('sees no conflict in a last range that is cut to %s', async (rest) => {
+    const lines = ['0-5460', '5461-10922', rest].map(
+      (slots, i) =>
+        `${idOf(i + 1)} 10.0.0.${i + 1}:6379@16379 ${i ? '' : 'myself,'}master - 0 0 ${i + 1} connected ${slots}`,
+    )
+    expect((await found(lines.join('\n'))).filter((each) => !each.startsWith('info'))).toEqual([])
+  })
+
   it('reads node lines with bold parts', async () => {
     const bold = nodes().replaceAll(idOf(1), '**$&**').replace('10.0.0.2:6379@16379', '**$&**')
     expect((await read(bold)).servers).toEqual((await read(nodes())).servers)

@@ -1,4 +1,5 @@
 import { type ClusterNodeLine, parseNodeLine } from '../../../client/replies/nodes.ts'
+import { rangesHave } from '../../../shared/slots.ts'
 import { ownLine } from '../../cluster-members.ts'
 import type { Fields } from '../../snapshot.ts'
 import type { Line, Output, ParseContext } from '../output.ts'
@@ -24,7 +25,7 @@ interface Entry {
 
 /** CLUSTER NODES and nodes.conf. */
 export function readClusterNodes(lines: readonly Line[], start: number, { command }: ParseContext): Output | undefined {
-  const entries = entriesFrom(lines, start)
+  const entries = withoutCutSlot(entriesFrom(lines, start))
   if (entries.length === 0) return undefined
   const { end } = entries.at(-1)!
   const varsAt = lines[end]?.text === '' ? end + 1 : end
@@ -74,6 +75,16 @@ function entriesFrom(lines: readonly Line[], start: number): Entry[] {
     at = entry.end
   }
   return entries
+}
+
+/** A text that ends within `10923-16383` leaves the slot `10`. In one view, no slot has two owners. */
+function withoutCutSlot(entries: Entry[]): Entry[] {
+  const last = entries.at(-1)
+  const [first, end] = last?.node?.slotRanges.at(-1) ?? []
+  if (last?.node === undefined || first === undefined || first !== end) return entries
+  if (!entries.some((other) => other !== last && rangesHave(other.node?.slotRanges ?? [], first))) return entries
+  const node = { ...last.node, slotRanges: last.node.slotRanges.slice(0, -1) }
+  return entries.with(-1, { ...last, node, mayLackSlots: true })
 }
 
 function entryAt(lines: readonly Line[], at: number, isInView: boolean): Entry | undefined {
