@@ -110,6 +110,14 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
   addReplica:
     'Start the replicas that are down, after you have copied their files elsewhere, or add an empty node as a replica with slotscope trib add-node.',
 
+  tooFewPrimaries: (replicas: string, primaryCount: number) =>
+    `The cluster cannot elect ${replicas}: only ${primaryCount === 1 ? 'one primary has' : 'two primaries have'} slots.`,
+  staysDown:
+    'If a primary fails, the cluster stays down until it is back, or until you or your provider promote its replica.',
+  tooFewPrimariesCause:
+    'An election needs the votes of most primaries with slots, and the failed one counts among them.',
+  addPrimaries:
+    'Add primaries with trib add-node until there are three, on separate hosts, and give them slots with trib rebalance --use-empty-masters.',
   noSlots: (nodes: string, count: number) =>
     `${nodes} ${count === 1 ? 'is a primary' : 'are primaries'} without slots.`,
   noSlotsCause: 'A node that was added or drained serves no keys and has no vote until it gets slots.',

@@ -91,6 +91,11 @@ export const clusterRuleZh: Translations['clusterRule'] = {
     `把多余的副本 ${replica} 移给 ${primary}。它会丢弃当前分片的数据副本，该分片仍保留另一个副本。`,
   addReplica: '先把已停止副本的文件复制到别处再启动它们，或用 slotscope trib add-node 添加一个空节点作为副本。',
 
+  tooFewPrimaries: (replicas, primaryCount) => `集群无法选举 ${replicas}：只有 ${primaryCount} 个主节点拥有槽。`,
+  staysDown: '一旦主节点故障，集群会一直不可用，直到它恢复，或者由你或服务商提升它的副本。',
+  tooFewPrimariesCause: '选举需要多数拥有槽的主节点投票，而故障的主节点也计入总数。',
+  addPrimaries:
+    '用 trib add-node 添加主节点，使其达到三个并位于不同主机，再用 trib rebalance --use-empty-masters 为它们分配槽。',
   noSlots: (nodes) => `${nodes} 是没有槽的主节点。`,
   noSlotsCause: '新加入或已迁空的节点在获得槽之前不提供键，也没有投票权。',
   takeSlots: '为它分配一部分槽，除非它将成为副本或离开集群。',

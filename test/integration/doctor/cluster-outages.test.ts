@@ -1,6 +1,9 @@
-import { expect, it } from 'vitest'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { expect, it, onTestFinished } from 'vitest'
 import { applyRemedy, diagnoseLive } from '../../tools/support/doctor.ts'
+import { startNodes, stopNodes, untilClusterOk } from '../../tools/support/redis-nodes.ts'
 import { IS_FULL } from '../../tools/support/tier.ts'
+import { until } from '../../tools/support/until.ts'
 import {
   at,
   describeKinds,
@@ -14,6 +17,7 @@ import {
   untilInfo,
   untilLogsShow,
 } from './incident-cluster.ts'
+import { foundAlsoInText } from './incident-servers.ts'
 
 // A replica logs why it cannot take over only after five seconds, so only the full tier waits for that.
 describeKinds((kind) => {
@@ -61,6 +65,30 @@ describeKinds((kind) => {
     expect(finding).toMatchObject({ severity: 'error', nodes: [at(a)], value: 5461 })
     await applyRemedy(finding)
     expect(await replica.call('get', '{b}0')).toBe('1')
+  })
+
+  it('warns that two primaries can elect nobody, which a crash confirms', async () => {
+    const nodes = await startNodes(kind, 3, [
+      '--cluster-enabled',
+      'yes',
+      '--cluster-node-timeout',
+      '1000',
+      '--repl-diskless-sync-delay',
+      '0',
+    ])
+    onTestFinished(() => stopNodes(nodes))
+    const [a, b, replica] = nodes
+    for (const [half, node] of [a, b].entries())
+      await node.call('cluster', 'addslots', ...Array.from({ length: 8192 }, (_, i) => half * 8192 + i))
+    for (const node of [b, replica]) await node.call('cluster', 'meet', '127.0.0.1', a.port)
+    await until('it replicates', async () => replica.call('cluster', 'replicate', await idOf(a)))
+    await untilInfo(replica, 'master_link_status:up')
+    await untilClusterOk(nodes)
+    expect(await foundAlsoInText('too-few-primaries', nodes)).toMatchObject({ nodes: [at(replica)] })
+    await a.crash()
+    await untilFlagged([b, replica], a, 'fail?')
+    await sleep(4000)
+    expect(await replica.text('role')).toMatch(/^slave/)
   })
 
   it.runIf(IS_FULL)('gives the slots of a forgotten primary to its replica', async () => {

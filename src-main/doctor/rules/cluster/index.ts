@@ -18,6 +18,7 @@ import { slotsOpen } from './slots-open.ts'
 import { slotsUncovered } from './slots-uncovered.ts'
 import { slotsUneven } from './slots-uneven.ts'
 import { staleReplica } from './stale-replica.ts'
+import { tooFewPrimaries } from './too-few-primaries.ts'
 import { viewsDiffer } from './views-differ.ts'
 
 export const CLUSTER_RULES: readonly Rule[] = [
@@ -37,6 +38,7 @@ export const CLUSTER_RULES: readonly Rule[] = [
   slotsOpen,
   viewsDiffer,
   noReplica,
+  tooFewPrimaries,
   noSlots,
   slotsUneven,
   reshardRunning,

@@ -152,7 +152,7 @@ describe('two claims', () => {
   it('of two clusters are a merge once a view has both', () => {
     const other = { 1: primary('0-16383', 9), 2: replica('1') }
     const apart = [node('a'), server(at('1'), { view: lines('1', {}, other) })]
-    expect(pasted(...apart)).toEqual([])
+    expect(brief(pasted(...apart))).toEqual(['warning too-few-primaries'])
     const both = node('b', { ...other, a: replica('1'), b: replica('1'), c: replica('1') })
     expect(brief(pasted(...apart, both))).toEqual(['error merged-clusters'])
   })
