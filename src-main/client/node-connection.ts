@@ -15,7 +15,7 @@ import type { NodeAccess } from './target.ts'
 import { type CertificateExpiry, certificateExpiryOf } from './transport/certificate-expiry.ts'
 import { NetworkPath } from './transport/network-path.ts'
 import type { ReadOnlyGuard } from './transport/read-only-guard.ts'
-import type { NodeStream } from './transport/node-stream.ts'
+import { type NodeStream, remoteIpOf } from './transport/node-stream.ts'
 import { checkIdentity } from './transport/node-identity.ts'
 
 export interface NodeConnectionOptions extends NodeAccess {
@@ -108,6 +108,10 @@ export class NodeConnection {
 
   get certificateExpiry(): CertificateExpiry {
     return certificateExpiryOf(this.socket as Partial<TLSSocket>)
+  }
+
+  get remoteIp(): string | undefined {
+    return remoteIpOf(this.socket)
   }
 
   get isOpen(): boolean {

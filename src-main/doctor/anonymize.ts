@@ -35,6 +35,7 @@ function hostsIn(server: ServerSnapshot): string[] {
     ...[address, server.localAddress ?? '', ...aliases, ...mentioned, ...monitored].map(
       (text) => parseAddress(text)?.host,
     ),
+    server.hostIp,
     ...[...view, ...(earlier?.view ?? [])].flatMap((line) => [line.address.host, line.ip, line.hostname]),
     ...rows.flatMap((row) => [row.get('ip'), row.get('master-host')]),
     ...[...config].flatMap(([name, value]) => (HOST_SETTING.test(name) ? value.split(/(?:^| )-?/) : [])),
@@ -66,6 +67,7 @@ function anonymousServer(server: ServerSnapshot, replace: (text: string) => stri
     ...inSample(server),
     address,
     aliases: server.aliases?.map(replace),
+    hostIp: server.hostIp && replace(server.hostIp),
     localAddress: server.localAddress && replace(server.localAddress),
     // Its text can name further hosts, such as those of a certificate.
     failure: failure && { reason: failure.reason, text: `${address}: ${refusalBy(server) ?? failure.reason}` },

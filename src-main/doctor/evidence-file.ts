@@ -54,6 +54,7 @@ const sample = { info: someFields, clusterInfo: someFields, view: v.optional(v.a
 const server = v.object({
   address: v.string(),
   aliases: v.optional(strings),
+  hostIp: v.optional(v.string()),
   localAddress: v.optional(v.string()),
   failure: v.optional(
     v.object({ reason: v.custom<ConnectFailureReason>((value) => typeof value === 'string'), text: v.string() }),

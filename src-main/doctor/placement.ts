@@ -1,3 +1,4 @@
+import { parseAddress } from '../shared/address.ts'
 import { machineOf, placeOf, unmatchedPlaces, type NamedNode } from '../shared/places.ts'
 import type { Message } from '../shared/message.ts'
 import type { Placed, PlacedNode, PlacedShard } from '../trib/plan/placement/layout.ts'
@@ -84,16 +85,24 @@ export function placesProblem(deployment: Deployment): Message | undefined {
 
 function locator({ hosts, zones, servers }: Deployment): Locate {
   const listedZones = new Map(servers.flatMap(({ nodeZones }) => [...(nodeZones ?? [])]))
-  return (node, server) => ({
-    ip: node.ip,
-    host: machineOf(hosts, node),
-    zone: [
-      placeOf(zones, node),
-      server?.info?.get('availability_zone'),
-      server?.config?.get('availability-zone'),
-      listedZones.get(node.id),
-    ].find(Boolean),
-  })
+  const ipsByName = new Map(servers.flatMap(({ address, hostIp }) => (hostIp ? [[hostOf(address), hostIp]] : [])))
+  return (named, server) => {
+    const node = { ...named, ip: named.ip ?? ipsByName.get(hostOf(named.address)) }
+    return {
+      ip: node.ip,
+      host: machineOf(hosts, node),
+      zone: [
+        placeOf(zones, node),
+        server?.info?.get('availability_zone'),
+        server?.config?.get('availability-zone'),
+        listedZones.get(node.id),
+      ].find(Boolean),
+    }
+  }
+}
+
+function hostOf(address: string): string | undefined {
+  return parseAddress(address)?.host
 }
 
 /** A link counts as connected while it is being dialed, also at an IP that the node has left. */

@@ -18,7 +18,8 @@ export interface Rule {
   /** The reverse, for a general rule: the warnings and errors of these hide its findings, because they say more. */
   readonly hiddenBy?: readonly string[]
   /**
-   * A remedy begins with a backup. That is `needless` if it changes only clients or limits, as long as all replicas have their link.
+   * A remedy begins with a backup. That is `needless` if it changes only clients or limits, as long as all replicas have their link
+   * and no step is held.
    * It is `harmful` if a save at the nodes at fault does damage.
    */
   readonly backup?: 'needless' | 'harmful'

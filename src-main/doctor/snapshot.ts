@@ -34,6 +34,8 @@ export interface ServerSnapshot extends Sample {
   readonly address: string
   /** Other addresses at which the same process answered. */
   readonly aliases?: readonly string[] | undefined
+  /** The IP to which the host name in `address` resolved. */
+  readonly hostIp?: string | undefined
   /** A cluster node's own end of our connection, as `ip:port`. */
   readonly localAddress?: string | undefined
   readonly failure?: { readonly reason: ConnectFailureReason; readonly text: Message } | undefined

@@ -1,6 +1,6 @@
 import { joinMessages, type Message } from '../shared/message.ts'
 import { countSlots, uncoveredRanges } from '../shared/slots.ts'
-import { byDomain, domainsOf, nodesOf, survives, type FailureDomain } from '../trib/plan/placement/layout.ts'
+import { byDomain, domainsOf, survives, type FailureDomain } from '../trib/plan/placement/layout.ts'
 import { areEnough, lastCopiesIn, majorityOf, primaryWithout, votesWithout } from '../trib/plan/placement/outage.ts'
 import type { Deployment } from './deployment.ts'
 import type { Member } from './member.ts'
@@ -8,9 +8,9 @@ import { placementMessages } from './messages/placement.ts'
 import { placementOf, unsyncedWinners, type Placement, type WatchedShard } from './placement.ts'
 import { keyCountOf } from './rules/cluster/helpers/members.ts'
 import { nodeList } from './rules/server/helpers/node-list.ts'
+import { assumptions, coverageSetting, FULL_COVERAGE } from './what-if-assumptions.ts'
 import type { DomainFailure, LostData, WhatIf } from './what-if-data.ts'
 
-const FULL_COVERAGE = 'cluster-require-full-coverage'
 /** Its failure leaves things as they are. */
 const UNUSED_HOST: FailureDomain = { kind: 'host', name: '' }
 
@@ -161,25 +161,4 @@ function lostDataSentences(lost: readonly LostData[]): Message[] {
     ...(unsavedCount > 0 ? [placementMessages.notOnDisk(unsavedCount)] : []),
     ...(lost.every(({ isOnDisk }) => isOnDisk) ? [placementMessages.onDisk] : []),
   ]
-}
-
-function coverageSetting({ servers }: Deployment): string | undefined {
-  return servers.map(({ config }) => config?.get(FULL_COVERAGE)).find((value) => value !== undefined)
-}
-
-function assumptions(deployment: Deployment, { nodes, shards }: Placement): Message[] {
-  const running = nodes.filter(({ isDown }) => !isDown)
-  const hostless = running.filter(({ host }) => host === undefined).length
-  const zoneless = running.filter(({ zone }) => zone === undefined).length
-  const unasked = shards.flatMap(nodesOf).filter(({ isDown, server }) => !isDown && !server?.info).length
-  const isCluster = deployment.kind === 'cluster'
-  const ownerless = isCluster ? countSlots(uncoveredRanges(shards.flatMap(({ primary }) => primary.slotRanges))) : 0
-  return [
-    running.length < nodes.length && placementMessages.assumedDown(nodes.length - running.length),
-    unasked > 0 && placementMessages.assumedSynced(unasked),
-    hostless > 0 && placementMessages.hostUnknown(hostless),
-    zoneless > 0 && zoneless < running.length && placementMessages.zoneUnknown(zoneless),
-    ownerless > 0 && deployment.source === 'text' && placementMessages.partialView(ownerless),
-    isCluster && coverageSetting(deployment) === undefined && placementMessages.assumedFullCoverage,
-  ].filter((note) => note !== false)
 }

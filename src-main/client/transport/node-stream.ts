@@ -24,6 +24,11 @@ export function noteLayer<T extends NodeStream>(layer: T, beneath: NodeStream): 
   return layer
 }
 
+/** Undefined through a tunnel or a Unix socket. */
+export function remoteIpOf(stream: NodeStream): string | undefined {
+  return tcpSockets.get(stream)?.remoteAddress
+}
+
 /** Closes with a reset where it can. After an ordinary close, the system goes on resending what the other side has not received. */
 export function abort(stream: NodeStream): void {
   const socket = tcpSockets.get(stream)

@@ -1,9 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ConnectFailure, failureOfDoubt } from '../../client/connect-failure.ts'
+import type { NodeConnection } from '../../client/node-connection.ts'
 import { NodePool } from '../../client/node-pool.ts'
 import { pathOf, seedsOf, type Target } from '../../client/target.ts'
 import type { NetworkPath } from '../../client/transport/network-path.ts'
-import { formatAddress, parseAddress, type NodeAddress } from '../../shared/address.ts'
+import { formatAddress, isLoopback, parseAddress, type NodeAddress } from '../../shared/address.ts'
 import { AppError } from '../../shared/error.ts'
 import { doctorMessages } from '../messages/doctor.ts'
 import { SecretLabels } from '../secrets.ts'
@@ -150,9 +151,16 @@ class Collection {
       ...details,
       earlier,
       ...certificateExpiry,
+      hostIp: this.#hostIpOf(asker.connection),
       needsNoLogin,
       refused,
     }
+  }
+
+  /** A mapped address tells nothing of the host, and neither does a name that stands for loopback here. */
+  #hostIpOf({ address, remoteIp }: NodeConnection): string | undefined {
+    const isName = remoteIp !== undefined && remoteIp !== address.host
+    return isName && !isLoopback(remoteIp) && !this.#path.natMap.find(address) ? remoteIp : undefined
   }
 
   async #sample(asker: ServerAsker): Promise<TimedSample> {

@@ -54,6 +54,8 @@ export const doctorMessages = defineMessages('doctor', {
     `${nodes} may have a good RDB file that was not loaded. Once you have copied it, save what is in memory, and copy that file too.`,
   copyOldFiles: (nodes: string) =>
     `Look in the data directory of ${nodes}, and copy any RDB or append-only files elsewhere. They may hold data from before a restart, and the next step overwrites them. Do not go on if any other server uses that directory, or if the default user may not write every key and you turn on the append-only file before Redis 8.6 or Valkey 9.1.2.`,
+  mayDropData: (settings: string) =>
+    `After the next change of ${settings}, the servers may evict keys or drop messages that they keep now. Go on only if your application can bear that.`,
   copiesUnseen:
     'This evidence does not show what the replicas hold, and an empty one that takes over empties the whole shard. Run the doctor on the servers themselves. Otherwise check DBSIZE at each replica, and copy the data files of all nodes of the shard, also of stopped ones.',
   missedReshard: (replica: string, owners: string) =>

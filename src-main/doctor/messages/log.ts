@@ -103,7 +103,7 @@ export const logMessages = defineMessages('log', {
   findStall:
     'Look at SLOWLOG GET and LATENCY LATEST of the node, and at the swapping, CPU throttling and network of its host at that time.',
   raiseTimeout: (setting: string) =>
-    `Until the stalls have ended, raise ${setting} everywhere to well above their length. A real failure then takes that long to detect.`,
+    `Until the stalls have ended, raise ${setting} everywhere to well above their length. A real failure then takes that long to detect, and a primary that is cut off accepts writes for that long, which a failover loses.`,
   syncWriteFailed: 'Cannot write the data of the full sync to disk.',
   aofSkipped: 'Skips a command of its append-only file.',
   loadFailed: 'Cannot load its data.',

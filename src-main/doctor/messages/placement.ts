@@ -25,6 +25,11 @@ export const placementMessages = defineMessages('placement', {
   assumedDown: (count: number) => `${plural(count, 'node is', 'nodes are')} down already, and assumed to stay down.`,
   assumedSynced: (count: number) =>
     `There is no INFO from ${plural(count, 'node')}. Such nodes are assumed to be running and in sync.`,
+  assumedApart:
+    'Some hosts are known by name and some by IP, and are assumed to be different machines. If they are not, use --machine.',
+  assumedConnected:
+    'Some running nodes do not reach each other. Until they do, a failover can fail although it is predicted here.',
+  assumedLogin: 'The sentinels are assumed to have the servers’ present password. Only their sentinel.conf shows it.',
   hostUnknown: (count: number) =>
     `The host of ${plural(count, 'node')} is unknown. Such nodes are assumed to run elsewhere.`,
   zoneUnknown: (count: number) =>

@@ -5,6 +5,9 @@ export const replicationRuleMessages = defineMessages('replicationRule', {
     'A sync replaces the replica’s keys with the primary’s, and the evidence does not show that the primary has all its writes. So first compare INFO keyspace on both, run BGSAVE on the replica, and copy the file elsewhere. If the primary has lost data, stop here and promote the replica instead.',
   staleReplica:
     'Reads from the replica miss recent writes. If the primary fails now, those writes are lost, or no failover happens.',
+  dropsQuietLink: (replicas: string) => `The replication link of ${replicas} breaks whenever there are no writes.`,
+  timeoutBeforePing: 'The replica’s repl-timeout ends before the primary’s next ping.',
+  outlastPings: 'Let the timeout last for several pings.',
   syncing: (replica: string, primary: string) => `${replica} is syncing from ${primary}.`,
   needsFullSync: 'A replica needs a full sync when it is new, or has missed more than the backlog holds.',
   loadingOwnFile: (replica: string) =>
@@ -67,6 +70,8 @@ export const replicationRuleMessages = defineMessages('replicationRule', {
     'Point clients at the new primary, and change replicaof in each node’s configuration, or a restart undoes this.',
   removeUnseenGroup:
     'If sentinels watch these nodes, they would undo the next step. In that case run the doctor at a sentinel, and follow its steps instead.',
+  allOrNone:
+    'From the removal of the group until the last step, the sentinels name no primary. Take all of these steps or none. If you stop before the promotion, monitor the old primary again.',
   removeGroup:
     'Keep a copy of each sentinel.conf. Then remove the group from every sentinel, or they would undo the promotion. A sentinel that is down must have the group deleted from its sentinel.conf before it starts, or its higher epoch wins.',
   monitorAgain:

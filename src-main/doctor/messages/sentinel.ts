@@ -100,6 +100,16 @@ export const sentinelRuleMessages = defineMessages('sentinelRule', {
   cannotLogIn: (group: string, nodes: string) => `Sentinels of ${group} probably cannot log in to ${nodes}.`,
   seenAsDown:
     'The sentinels take running nodes for down. Clients that ask them may find no primary, and a real failure may not be handled.',
+  downAfterReconnect:
+    'Nothing while the sentinels’ connections last. After a restart or a failover, they take the server for down.',
+  oldPasswordCause: 'Probably the password was changed on the servers, and not at the sentinels.',
+  otherPassword: (sentinel: string, server: string) => `The auth-pass of ${sentinel} is no password of ${server}.`,
+  replicasLate: (group: string, primary: string) =>
+    `The failover of ${group} has promoted ${primary}, but its replicas have not followed.`,
+  replicasLateImpact:
+    'The new primary has no copy there. If its min-replicas-to-write is not met, writes fail with NOREPLICAS.',
+  replicasLateCause:
+    'They cannot connect or log in to it, or need a long full sync. The sentinel waits for them until failover-timeout.',
   loginCause:
     "These nodes answer the sentinels' PING with an error. Usually the password is missing or wrong. Protected mode, a busy script and a failed save have the same effect.",
   setPassword:

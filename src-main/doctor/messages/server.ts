@@ -12,6 +12,7 @@ export const serverRuleMessages = defineMessages('serverRule', {
     `${node} uses ${share} of its maxmemory of ${limit}.`,
   memoryFull: (node: string, limit: string) => `${node} refuses writes: it has reached its maxmemory of ${limit}.`,
   noEviction: 'Its maxmemory-policy is noeviction, so it does not evict keys to make room.',
+  importMode: 'Its import-mode is on, so it neither evicts keys nor removes expired ones.',
   nothingToEvict: (policy: string) => `It has no keys left that its maxmemory-policy, ${policy}, may evict.`,
   evictsByPolicy: (policy: string) => `At maxmemory it evicts keys (${policy}). That is normal for a cache.`,
   holdsPrimaryData: 'A replica holds all the data of its primary.',
@@ -38,6 +39,14 @@ export const serverRuleMessages = defineMessages('serverRule', {
   protectedMode: 'Probably protected mode: without a password, the server accepts only local clients.',
   atMaxclients: 'It has reached maxclients.',
   setPassword: 'If the rejected clients are yours, set a password, and give it to clients and replicas.',
+  saveStalled: (node: string, time: string) =>
+    `A background save of ${node} has been running for ${time}, and probably hangs.`,
+  whileSaveStalls: 'Until it ends, no other snapshot or AOF rewrite starts, and no replica gets a full sync.',
+  saveStalledCause: 'Probably the child process is stopped, or waits for a disk, a mount or a slow replica.',
+  checkSaveChild:
+    'The server’s log names the child’s pid. Look at its state with ps, and repair what it waits for. Do not restart the server: that loses all that is not saved.',
+  endSaveChild:
+    'If it does not go on, kill the child, and not the server. Writes may then fail with MISCONF until a save has succeeded, so run BGSAVE.',
   cannotSave: (node: string) => `${node} cannot save its data to disk.`,
   refusesUnsaved: (node: string) => `${node} refuses writes: it cannot save to disk.`,
   probablyRefusesUnsaved: (node: string) => `${node} cannot save to disk, and probably refuses writes.`,
@@ -113,7 +122,7 @@ export const serverRuleMessages = defineMessages('serverRule', {
   publishBroadcasts: 'PUBLISH sends each message to every node, and probably one of them reads too slowly.',
   findSlowLink: 'Find the links with a large send-buffer-used, and check the nodes at their other end.',
   limitBus:
-    'Limit the buffers, to well above your largest message. A link that exceeds the limit is reopened, and the pub/sub messages that wait in it are lost.',
+    'Limit the buffers, to well above your largest message; redis.conf recommends 1gb. A link that exceeds the limit is reopened, and the pub/sub messages that wait in it are lost.',
   shardPubSub: 'Change the applications to SPUBLISH and SSUBSCRIBE, whose messages stay within one shard.',
   certificateExpired: (nodes: string, time: string) => `The TLS certificate of ${nodes} expired on ${time}.`,
   certificateExpires: (nodes: string, time: string) => `The TLS certificate of ${nodes} expires on ${time}.`,

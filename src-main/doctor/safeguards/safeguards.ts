@@ -26,6 +26,7 @@ import {
   keepStoppedFiles,
   makeRoom,
 } from './preparations.ts'
+import { beforeSettingChange } from './setting-changes.ts'
 import {
   changesTopology,
   forcesFailover,
@@ -105,6 +106,7 @@ export class Safeguards {
       .flatMap((step) => [
         ...this.#beforeSave(step, problem),
         ...beforePersistence(step),
+        ...beforeSettingChange(step, this.#byAddress),
         ...beforeTopologyChange(step, this.#withDiskError),
         ...this.#withLastWrites(keepingFiles(step)),
       ])
@@ -116,7 +118,7 @@ export class Safeguards {
     const rewriteAt = steps.findIndex(rewritesConfig)
     const resumeAt = rewriteAt < 0 ? steps.length : rewriteAt
     const all = steps.toSpliced(resumeAt, 0, ...paused.flatMap(resumeSync))
-    return [...paused.map(pauseSync), ...all.toSpliced(afterUrgent(all), 0, ...this.#backup(effects, rule))]
+    return [...paused.map(pauseSync), ...all.toSpliced(afterUrgent(all), 0, ...this.#backup(effects, rule, steps))]
   }
 
   #withLastWrites(step: RemedyStep): RemedyStep[] {
@@ -127,13 +129,18 @@ export class Safeguards {
     return isRunning ? keepingLastWrites(step, primary.server) : [step]
   }
 
-  #backup({ problem: { nodes, remedy, severity }, touched }: Effects, rule: Rule): RemedyStep[] {
+  #backup(
+    { problem: { nodes, remedy, severity }, touched }: Effects,
+    rule: Rule,
+    steps: readonly RemedyStep[],
+  ): RemedyStep[] {
     const shards = [...touched.keys()]
     // A node that comes back, or a change of the topology, can take slots from any shard.
     const mayReachAll =
       remedy.some((step) => changesTopology(step) || step.startsServer) ||
       !shards.every(({ primary }) => isWorking(primary))
-    if (rule.backup === 'needless' && !mayReachAll && shards.every(isFullyLinked)) return []
+    const isNeedless = rule.backup === 'needless' && !steps.some(({ needsDecision }) => needsDecision)
+    if (isNeedless && !mayReachAll && shards.every(isFullyLinked)) return []
     const isScoped = !mayReachAll && nodes.every((node) => this.#byAddress.has(node))
     const failing = this.#withDiskError.length > 0 ? [doctorMessages.saveLater(nodeList(this.#withDiskError))] : []
     return [

@@ -94,7 +94,7 @@ export const logZh: Translations['log'] = {
   fasterDisk: '为 AOF 使用更快的磁盘，或没有其他写入的磁盘。',
   findStall: '查看该节点的 SLOWLOG GET 和 LATENCY LATEST，以及当时其主机的交换、CPU 限流和网络情况。',
   raiseTimeout: (setting) =>
-    `在消除阻塞之前，将各处的 ${setting} 调到远大于阻塞时长。真正的故障也将需要这么久才能被发现。`,
+    `在消除阻塞之前，将各处的 ${setting} 调到远大于阻塞时长。真正的故障也将需要这么久才能被发现。被隔离的主节点也会在这段时间内继续接受写入，故障转移会丢失这些写入。`,
   syncWriteFailed: '无法把全量同步的数据写入磁盘。',
   aofSkipped: '跳过了 AOF 文件中的一条命令。',
   loadFailed: '无法加载数据。',

@@ -4,6 +4,9 @@ export const replicationRuleZh: Translations['replicationRule'] = {
   compareKeysFirst:
     '同步会用主节点的键替换副本的键，而现有证据无法表明主节点拥有副本的全部写入。请先比较两者的 INFO keyspace，在副本上执行 BGSAVE，并把文件复制到别处。如果主节点丢了数据，请到此为止，改为提升该副本。',
   staleReplica: '从副本读取不到最近的写入。如果主节点此时故障，这些写入会丢失，或者不会发生故障转移。',
+  dropsQuietLink: (replicas) => `只要没有写入，${replicas} 的复制连接就会断开。`,
+  timeoutBeforePing: '副本的 repl-timeout 在主节点下一次 ping 之前就到期了。',
+  outlastPings: '让超时时间覆盖多次 ping。',
   syncing: (replica, primary) => `${replica} 正在从 ${primary} 同步。`,
   needsFullSync: '新副本，或落后超过积压缓冲区容量的副本，需要全量同步。',
   loadingOwnFile: (replica) => `${replica} 正在加载自己的数据文件。请在加载结束后再次运行诊断。`,
@@ -57,6 +60,8 @@ export const replicationRuleZh: Translations['replicationRule'] = {
     `如果 ${replica} 的键正是你需要的，就提升它。原主节点随后会丢弃自己的键，它们只保留在你复制的文件中。在 ROLE 显示它是 master 之前，不要修复其他问题。完成最后一步之后再次诊断。`,
   keepRoles: '让客户端连接新的主节点，并修改各节点配置中的 replicaof，否则重启会撤销此更改。',
   removeUnseenGroup: '如果有哨兵在监控这些节点，它们会撤销下一步。此时请对哨兵运行诊断，并改按其给出的步骤操作。',
+  allOrNone:
+    '从移除该组到最后一步，哨兵不会给出任何主节点。请执行全部步骤，或者一步都不执行。如果在提升之前停止，请重新监控原主节点。',
   removeGroup:
     '先备份每个 sentinel.conf，再从所有哨兵中移除该组，否则它们会撤销提升。已停止的哨兵必须先从其 sentinel.conf 中删除该组再启动，否则它较高的纪元会胜出。',
   monitorAgain:

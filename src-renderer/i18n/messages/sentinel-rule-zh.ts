@@ -85,6 +85,12 @@ export const sentinelRuleZh: Translations['sentinelRule'] = {
     '如果仍不一致，请选定要保留的主节点。用 SENTINEL REMOVE 和 SENTINEL MONITOR 将指向其他节点的哨兵改为指向它，并重新设置该组的选项和密码。然后向其他服务器发送 REPLICAOF，这会丢弃它们的数据。已停止的哨兵必须先从其 sentinel.conf 中删除该组再启动，否则它较高的纪元会胜出。启动后，向它发送同样的 SENTINEL MONITOR 和选项。',
   cannotLogIn: (group, nodes) => `${group} 的哨兵很可能无法登录 ${nodes}。`,
   seenAsDown: '哨兵将运行中的节点视为下线。向其查询的客户端可能找不到主节点，真正的故障也可能得不到处理。',
+  downAfterReconnect: '在哨兵的连接保持期间没有影响。重启或故障转移之后，它们会认为该服务器已下线。',
+  oldPasswordCause: '很可能只在服务器上修改了密码，而没有在哨兵上修改。',
+  otherPassword: (sentinel, server) => `${sentinel} 的 auth-pass 不是 ${server} 的密码。`,
+  replicasLate: (group, primary) => `${group} 的故障转移已提升 ${primary}，但它的副本尚未跟随。`,
+  replicasLateImpact: '新主节点在这些副本上没有拷贝。如果不满足它的 min-replicas-to-write，写入会以 NOREPLICAS 失败。',
+  replicasLateCause: '它们无法连接或登录新主节点，或者需要很长的全量同步。哨兵会一直等到 failover-timeout。',
   loginCause: '这些节点以错误应答哨兵的 PING。通常是密码缺失或错误。保护模式、繁忙的脚本和保存失败也有同样的效果。',
   setPassword:
     '确保该组所有服务器接受同一密码，并将其告知哨兵。使用 ACL 用户时还需设置 auth-user。哨兵已发起的故障转移可能随后完成。如果错误仍然存在（例如 Redis 6.2 的早期版本），请逐个重启哨兵。',

@@ -10,6 +10,7 @@ export const serverRuleZh: Translations['serverRule'] = {
   memoryNearlyFull: (node, share, limit) => `${node} 已使用 maxmemory（${limit}）的 ${share}。`,
   memoryFull: (node, limit) => `${node} 拒绝写入：已达到 maxmemory（${limit}）。`,
   noEviction: '它的 maxmemory-policy 是 noeviction，不会淘汰键来腾出空间。',
+  importMode: '它的 import-mode 已开启，因此既不淘汰键，也不删除过期的键。',
   nothingToEvict: (policy) => `已没有可按其 maxmemory-policy（${policy}）淘汰的键。`,
   evictsByPolicy: (policy) => `达到 maxmemory 时它会淘汰键（${policy}）。这对缓存来说是正常的。`,
   holdsPrimaryData: '副本保存其主节点的全部数据。',
@@ -32,6 +33,13 @@ export const serverRuleZh: Translations['serverRule'] = {
   protectedMode: '可能是保护模式：没有密码时，服务器只接受本机客户端。',
   atMaxclients: '它已达到 maxclients。',
   setPassword: '如果被拒绝的是你的客户端，请设置密码，并提供给客户端和副本。',
+  saveStalled: (node, time) => `${node} 的后台保存已运行 ${time}，很可能已挂起。`,
+  whileSaveStalls: '在它结束之前，不会开始其他快照或 AOF 重写，副本也无法全量同步。',
+  saveStalledCause: '很可能子进程已被暂停，或在等待磁盘、挂载点或缓慢的副本。',
+  checkSaveChild:
+    '服务器日志中有子进程的 pid。用 ps 查看它的状态，并修复它所等待的对象。不要重启服务器，否则会丢失所有未保存的数据。',
+  endSaveChild:
+    '如果它仍不继续，请终止子进程，而不是服务器。此后写入可能以 MISCONF 失败，直到一次保存成功，因此请运行 BGSAVE。',
   cannotSave: (node) => `${node} 无法把数据保存到磁盘。`,
   refusesUnsaved: (node) => `${node} 拒绝写入：它无法保存到磁盘。`,
   probablyRefusesUnsaved: (node) => `${node} 无法保存到磁盘，可能正在拒绝写入。`,
@@ -94,7 +102,8 @@ export const serverRuleZh: Translations['serverRule'] = {
   busTakesMemory: '发布/订阅消息会延迟或丢失。这些缓冲区计入 maxmemory，可能导致键被淘汰或写入被拒绝。',
   publishBroadcasts: 'PUBLISH 会把每条消息发给所有节点，可能有节点读取得太慢。',
   findSlowLink: '找出 send-buffer-used 很大的连接，并检查其对端节点。',
-  limitBus: '限制缓冲区，上限要远大于最大的消息。超过上限的连接会被重建，其中排队的发布/订阅消息会丢失。',
+  limitBus:
+    '限制缓冲区，使其远大于最大的消息；redis.conf 建议 1gb。超过限制的连接会被重新建立，其中等待的发布订阅消息会丢失。',
   shardPubSub: '让应用改用 SPUBLISH 和 SSUBSCRIBE，它们的消息只在一个分片内传播。',
   certificateExpired: (nodes, time) => `${nodes} 的 TLS 证书已于 ${time} 过期。`,
   certificateExpires: (nodes, time) => `${nodes} 的 TLS 证书将于 ${time} 过期。`,

@@ -273,7 +273,7 @@ describeKinds((kind) => {
       slow.process.child.kill('SIGSTOP')
       await times(600, () => publisher.call('publish', 'news', VALUE))
       expect(await bufferBytes()).toBeGreaterThan(10e6)
-      await applyRemedy(await foundAlsoInText('bus-buffers', [publisher]))
+      await applyRemedy(await foundAlsoInText('bus-buffers', [publisher]), { values: { '<size>': '1mb' } })
       await until('the buffers are freed', async () => (await bufferBytes()) < 1e6)
     },
   )

@@ -12,6 +12,8 @@ import { dataServers, isReplica } from '../server/helpers/servers.ts'
 import { configSet } from '../server/helpers/steps.ts'
 
 const SETTING = 'min-replicas-to-write'
+/** INFO has it only while the setting is in force. */
+const GOOD_COUNT = 'min_slaves_good_slaves'
 
 export const minReplicas: Rule = {
   name: 'min-replicas',
@@ -24,15 +26,17 @@ export const minReplicas: Rule = {
   check: (deployment) => dataServers(deployment).flatMap((server) => problemAt(server, deployment) ?? []),
 }
 
+/** Whether a primary refuses writes for that. */
+export function lacksReplicas(server: ServerSnapshot): boolean {
+  const [goodCount, neededCount] = [numberAt(server.info, GOOD_COUNT), numberAt(server.config, SETTING)]
+  if (goodCount === undefined || isReplica(server)) return false
+  return neededCount === undefined ? goodCount === 0 || isReplyingWith(server, 'NOREPLICAS') : goodCount < neededCount
+}
+
 function problemAt(server: ServerSnapshot, deployment: Deployment): Problem | undefined {
-  // INFO has the count only while the setting is in force.
-  const goodCount = numberAt(server.info, 'min_slaves_good_slaves')
-  if (goodCount === undefined || isReplica(server)) return undefined
-  const neededCount = numberAt(server.config, SETTING)
-  const isRefusing =
-    neededCount === undefined ? goodCount === 0 || isReplyingWith(server, 'NOREPLICAS') : goodCount < neededCount
-  if (!isRefusing) return undefined
-  const former = settingsBeforeBlock(neededCount ?? 0)
+  if (!lacksReplicas(server)) return undefined
+  const goodCount = numberAt(server.info, GOOD_COUNT)!
+  const former = settingsBeforeBlock(numberAt(server.config, SETTING) ?? 0)
   return {
     severity: 'error',
     nodes: [server.address],
@@ -40,7 +44,7 @@ function problemAt(server: ServerSnapshot, deployment: Deployment): Problem | un
     summary: replicationRuleMessages.tooFewReplicas(server.address),
     impact: replicationRuleMessages.noReplicasError,
     cause: former ? replicationRuleMessages.blockedBySwitchover : replicationRuleMessages.fewerThanSetting(goodCount),
-    evidence: [quoteFields(server, 'min_slaves_good_slaves', SETTING, 'min-replicas-max-lag', 'errorstat_NOREPLICAS')],
+    evidence: [quoteFields(server, GOOD_COUNT, SETTING, 'min-replicas-max-lag', 'errorstat_NOREPLICAS')],
     remedy: former ? afterSwitchover(server, former) : restoreWrites(server, goodCount, deployment),
   }
 }

@@ -111,6 +111,7 @@ function promoteByHand(
       args: ['SENTINEL', subcommand, row.get('name') ?? '<name>', ...more(row)],
     }))
   return [
+    { text: replicationRuleMessages.allOrNone, needsDecision: true },
     { text: replicationRuleMessages.removeGroup, commands: tell('REMOVE', () => []) },
     ...promotion,
     {

@@ -12,6 +12,7 @@ import { sentinelFailoverUnfinished } from './sentinel-failover-unfinished.ts'
 import { sentinelHostnames } from './sentinel-hostnames.ts'
 import { sentinelNamesReplica } from './sentinel-names-replica.ts'
 import { sentinelNoReplica } from './sentinel-no-replica.ts'
+import { sentinelOldPassword } from './sentinel-old-password.ts'
 import { sentinelQuorum } from './sentinel-quorum.ts'
 import { sentinelSplit } from './sentinel-split.ts'
 import { sentinelTilt } from './sentinel-tilt.ts'
@@ -31,6 +32,7 @@ export const SENTINEL_RULES: readonly Rule[] = [
   sentinelHostnames,
   sentinelNamesReplica,
   sentinelNoReplica,
+  sentinelOldPassword,
   sentinelQuorum,
   sentinelSplit,
   sentinelTilt,

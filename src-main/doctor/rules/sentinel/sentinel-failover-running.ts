@@ -1,9 +1,12 @@
 import { settingsBeforeBlock } from '../../../trib/switchover/write-block.ts'
-import { numberAt } from '../../fields.ts'
+import { numberAt, quoteFields } from '../../fields.ts'
 import type { Problem } from '../../finding.ts'
+import { replicationRuleMessages } from '../../messages/replication.ts'
 import { sentinelRuleMessages } from '../../messages/sentinel.ts'
 import type { Rule } from '../../rule.ts'
 import type { Fields } from '../../snapshot.ts'
+import { linkState, quoteLink } from '../replication/helpers/links.ts'
+import { lacksReplicas } from '../replication/min-replicas.ts'
 import { type Group, groupsOf, type GroupView, isInTilt, votesOf } from './helpers/groups.ts'
 import { CONVERSION_MS, hasFlag, isDown, obstacleOf, quoteRow } from './helpers/rows.ts'
 
@@ -14,8 +17,8 @@ export const sentinelFailoverRunning: Rule = {
   name: 'sentinel-failover-running',
   reference: {
     finds:
-      'A failover that a sentinel is carrying out, and the 30 s in which the former primary is made a replica. An election that cannot succeed does not count.',
-    remedy: 'None.',
+      'A failover that a sentinel is carrying out, and the 30 s in which the former primary is made a replica. An election that cannot succeed does not count. It is an error if, 10 s after the promotion, a replica cannot connect to the new primary or that one refuses writes.',
+    remedy: 'None, or what the replica’s log names.',
   },
   kinds: ['sentinel'],
   needs: ['SENTINEL MASTERS'],
@@ -41,17 +44,41 @@ function problemsOf(group: Group): Problem[] {
     ...awaitingConversion(view, group).map((row) => quoteRow(view, row, 'role-reported', 'role-reported-time')),
   ])
   if (evidence.length === 0 || isLeftBlocked(group)) return []
-  return [
-    {
-      severity: 'info',
-      nodes: group.dataNodes,
-      summary: sentinelRuleMessages.running(group.name),
-      impact: sentinelRuleMessages.runningImpact,
-      cause: sentinelRuleMessages.runningCause,
-      evidence,
-      remedy: [],
-    },
-  ]
+  const running: Problem = {
+    severity: 'info',
+    nodes: group.dataNodes,
+    summary: sentinelRuleMessages.running(group.name),
+    impact: sentinelRuleMessages.runningImpact,
+    cause: sentinelRuleMessages.runningCause,
+    evidence,
+    remedy: [],
+  }
+  return [acting.map((view) => withLateReplicas(running, view, group)).find(Boolean) ?? running]
+}
+
+/** The findings that this rule hides would otherwise stay hidden until `failover-timeout`. */
+function withLateReplicas(running: Problem, view: GroupView, { name, serverOf }: Group): Problem | undefined {
+  const promoted = view.replicas.find((row) => hasFlag(row, 'promoted') && row.get('role-reported') === 'master')
+  const primary = promoted && serverOf(promoted)
+  if (primary === undefined || (numberAt(promoted, 'role-reported-time') ?? 0) <= OVERDUE_MS) return undefined
+  const unlinked = view.replicas
+    .flatMap((row) => (hasFlag(row, 'reconf_sent') || hasFlag(row, 'reconf_inprog') ? (serverOf(row) ?? []) : []))
+    .map((replica) => ({ replica, primary }))
+    .filter((link) => linkState(link) === 'down')
+  if (unlinked.length === 0 && !lacksReplicas(primary)) return undefined
+  return {
+    ...running,
+    severity: 'error',
+    summary: sentinelRuleMessages.replicasLate(name, primary.address),
+    impact: sentinelRuleMessages.replicasLateImpact,
+    cause: sentinelRuleMessages.replicasLateCause,
+    evidence: [
+      ...running.evidence,
+      quoteFields(primary, 'connected_slaves', 'min_slaves_good_slaves', 'min-replicas-to-write'),
+      ...unlinked.map(quoteLink),
+    ],
+    remedy: [{ text: replicationRuleMessages.readReplicaLog(primary.address) }],
+  }
 }
 
 /** A promotion that fails lasts until `failover-timeout`, and the block of a switchover with it. */

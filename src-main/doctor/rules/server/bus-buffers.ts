@@ -1,4 +1,3 @@
-import { greatest } from '../../../shared/extremes.ts'
 import { numberAt } from '../../fields.ts'
 import type { Problem } from '../../finding.ts'
 import { recentEvents } from '../../logs/log-events.ts'
@@ -8,15 +7,13 @@ import type { ServerSnapshot } from '../../snapshot.ts'
 import { type Logged, quoteLogged, withEvents } from './helpers/logged.ts'
 import { nodeList } from './helpers/node-list.ts'
 import { addressesOf } from './helpers/servers.ts'
-import { commandAt, configSet, keepSettings, MB, megabytes } from './helpers/steps.ts'
+import { commandAt, configSet, keepSettings, MB } from './helpers/steps.ts'
 
 const LIMIT = 'cluster-link-sendbuf-limit'
 const DROPS = 'total_cluster_links_buffer_limit_exceeded'
 const LARGE_BYTES = 8 * MB
 const USUAL_BYTES_PER_NODE = 64 * 1024
 const LARGE_SHARE = 0.1
-/** What redis.conf recommends, so that any one message fits. */
-const RECOMMENDED_LIMIT_BYTES = 1024 * MB
 
 export const busBuffers: Rule = {
   name: 'bus-buffers',
@@ -55,7 +52,6 @@ function problemOf(found: readonly Logged[]): Problem {
   const unlimited = found
     .filter((each) => !dropsLinks(each) && !numberAt(each.server.config, LIMIT))
     .map(({ server }) => server)
-  const limit = megabytes(Math.min(RECOMMENDED_LIMIT_BYTES, greatest(servers.map(bufferBytesOf)) / 2))
   return {
     severity: 'warning',
     nodes: addressesOf(servers),
@@ -67,10 +63,13 @@ function problemOf(found: readonly Logged[]): Problem {
     ),
     remedy: [
       { text: serverRuleMessages.findSlowLink, commands: commandAt(servers.slice(0, 1), 'CLUSTER', 'LINKS') },
-      ...(unlimited.length > 0
-        ? [{ text: serverRuleMessages.limitBus, commands: configSet(unlimited, LIMIT, limit) }, keepSettings(unlimited)]
-        : []),
       { text: serverRuleMessages.shardPubSub },
+      ...(unlimited.length > 0
+        ? [
+            { text: serverRuleMessages.limitBus, commands: configSet(unlimited, LIMIT, '<size>') },
+            keepSettings(unlimited),
+          ]
+        : []),
     ],
   }
 }

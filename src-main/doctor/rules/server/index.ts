@@ -11,6 +11,7 @@ import { memoryFull } from './memory-full.ts'
 import { primaryLoading } from './primary-loading.ts'
 import { rejectedConnections } from './rejected-connections.ts'
 import { saveFailed } from './save-failed.ts'
+import { saveStalled } from './save-stalled.ts'
 import { serverExited } from './server-exited.ts'
 import { sharedFiles } from './shared-files.ts'
 import { stalledPrimary } from './stalled-primary.ts'
@@ -31,6 +32,7 @@ export const SERVER_RULES: readonly Rule[] = [
   primaryLoading,
   rejectedConnections,
   saveFailed,
+  saveStalled,
   serverExited,
   sharedFiles,
   stalledPrimary,

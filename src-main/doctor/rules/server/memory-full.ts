@@ -1,4 +1,5 @@
 import { formatBytes, formatShare } from '../../../shared/format.ts'
+import type { Message } from '../../../shared/message.ts'
 import { type Room, roomIn } from '../../../trib/preflight/room.ts'
 import type { Deployment } from '../../deployment.ts'
 import { quoteFields } from '../../fields.ts'
@@ -9,7 +10,7 @@ import type { ServerSnapshot } from '../../snapshot.ts'
 import { type Link, linksOf, replicasOf } from '../replication/helpers/links.ts'
 import { isReplyingWith, NEARLY_FULL_SHARE, raisedLimitBytes, usedBytesOf } from './helpers/counters.ts'
 import { beforeWrites } from './helpers/disk-errors.ts'
-import { canEvict, canGrow, wantedMaxmemory } from './helpers/memory-limits.ts'
+import { canEvict, canGrow, isInImportMode, wantedMaxmemory } from './helpers/memory-limits.ts'
 import { dataServers, isReplica } from './helpers/servers.ts'
 import { configSet, keepSettings, MB, megabytes } from './helpers/steps.ts'
 
@@ -40,7 +41,7 @@ function problemAt(server: ServerSnapshot, deployment: Deployment): Problem | un
     nodes: [address],
     value: share,
     summary: serverRuleMessages.memoryNearlyFull(address, formatShare(share), limit),
-    cause: room.evicts ? serverRuleMessages.nothingToEvict(room.policy) : serverRuleMessages.noEviction,
+    cause: whyNoEviction(server, room),
     evidence: [quoteFields(server, ...QUOTED)],
     remedy: [...beforeWrites(server, deployment), ...raiseLimit(server, room, deployment)],
   }
@@ -67,6 +68,11 @@ function problemAt(server: ServerSnapshot, deployment: Deployment): Problem | un
       cause: serverRuleMessages.evictsByPolicy(room.policy),
     }
   return { ...found, severity: 'warning', impact: serverRuleMessages.oomSoon }
+}
+
+function whyNoEviction(server: ServerSnapshot, { evicts, policy }: Room): Message {
+  if (!evicts) return serverRuleMessages.noEviction
+  return isInImportMode(server) ? serverRuleMessages.importMode : serverRuleMessages.nothingToEvict(policy)
 }
 
 function refusesWrites(server: ServerSnapshot, room: Room): boolean {

@@ -14,13 +14,11 @@ import { addressesOf, dataServers } from './helpers/servers.ts'
 import { configSet, keepSettings } from './helpers/steps.ts'
 
 const DAY_MS = 86_400_000
-const FREEING = /^(?:del|expire-(?:del|cycle)|eviction-(?:del|cycle))$/i
+/** By the slow command or event. Lazy eviction is no remedy: the server then evicts far more keys than it needs to. */
 const LAZY_SETTINGS = [
-  'lazyfree-lazy-user-del',
-  'lazyfree-lazy-server-del',
-  'lazyfree-lazy-expire',
-  'lazyfree-lazy-eviction',
-]
+  [/^del$/i, 'lazyfree-lazy-user-del'],
+  [/^expire-(?:del|cycle)$/, 'lazyfree-lazy-expire'],
+] as const
 
 const ADVICE = {
   command: { cause: logMessages.commandCause, text: logMessages.avoidSlowCommands },
@@ -94,16 +92,17 @@ function measured(deployment: Deployment): Problem[] {
       ],
       remedy: [
         ...[...new Set(stalls.map((stall) => stall.reason))].map((each) => ({ text: ADVICE[each].text })),
-        ...(stalls.some(({ name }) => FREEING.test(name)) ? freeLazily(dataServers(deployment)) : []),
         ...timeout.raiseTo(Math.ceil((3 * durationMs) / 1000) * 1000),
+        ...freeLazily(stalls, dataServers(deployment)),
       ],
       value: durationMs,
     }
   })
 }
 
-function freeLazily(servers: readonly ServerSnapshot[]): RemedyStep[] {
-  const commands = LAZY_SETTINGS.flatMap((name) =>
+function freeLazily(stalls: readonly Stall[], servers: readonly ServerSnapshot[]): RemedyStep[] {
+  const wanted = LAZY_SETTINGS.filter(([event]) => stalls.some(({ name }) => event.test(name)))
+  const commands = wanted.flatMap(([, name]) =>
     configSet(
       servers.filter(({ config }) => config?.get(name) === 'no'),
       name,

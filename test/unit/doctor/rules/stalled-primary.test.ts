@@ -5,7 +5,7 @@ import { findingsOf, server, snapshot } from '../../../tools/support/snapshots.t
 import { log } from '../logs/log-text.ts'
 
 const NOW_MS = Date.UTC(2026, 2, 1)
-const config = { 'cluster-node-timeout': 5000, 'lazyfree-lazy-user-del': 'no' }
+const config = { 'cluster-node-timeout': 5000, 'lazyfree-lazy-user-del': 'no', 'lazyfree-lazy-eviction': 'no' }
 const ofNode = (parts) =>
   findingsOf(snapshot([server('a:1', { info: { cluster_enabled: 1 }, config, ...parts })], { takenAtMs: NOW_MS }), [
     stalledPrimary,
@@ -14,11 +14,11 @@ const ofLogs = (...logs) => findingsOf(snapshot([], { logs }), [stalledPrimary])
 const slow = (durationMs: number, atMs = NOW_MS) => ({ slowCommands: [{ name: 'DEL', durationMs, atMs }] })
 
 describe('stalled-primary', () => {
-  it('offers lazy freeing and a longer timeout for a slow DEL', () => {
+  it('offers a longer timeout and a lazy DEL for a slow one, but no lazy eviction', () => {
     const commands = ofNode(slow(2500))[0].remedy.flatMap((step) => step.commands ?? [])
     expect(commands.map(({ args }) => args.join(' '))).toEqual([
-      'CONFIG SET lazyfree-lazy-user-del yes',
       'CONFIG SET cluster-node-timeout 8000',
+      'CONFIG SET lazyfree-lazy-user-del yes',
     ])
   })
 

@@ -5,8 +5,13 @@ import type { Link } from '../../replication/helpers/links.ts'
 import { isReplyingWith, keyspaceCount, NEARLY_FULL_SHARE, raisedLimitBytes, usedBytesOf } from './counters.ts'
 import { megabytes } from './steps.ts'
 
-export function canEvict({ info }: ServerSnapshot, { evicts, policy }: Room): boolean {
-  return evicts && keyspaceCount(info, policy.startsWith('volatile') ? 'expires' : 'keys') !== 0
+export function canEvict(server: ServerSnapshot, { evicts, policy }: Room): boolean {
+  const candidateCount = keyspaceCount(server.info, policy.startsWith('volatile') ? 'expires' : 'keys')
+  return evicts && !isInImportMode(server) && candidateCount !== 0
+}
+
+export function isInImportMode({ config }: ServerSnapshot): boolean {
+  return config?.get('import-mode') === 'yes'
 }
 
 export function canGrow({ info }: ServerSnapshot, room: Room): boolean {
