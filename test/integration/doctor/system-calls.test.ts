@@ -4,8 +4,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, it, onTestFinished } from 'vitest'
 import { english } from '../../../src-main/shared/message.ts'
 import { applyRemedy, diagnoseText } from '../../tools/support/doctor.ts'
-import { isMissing, start } from '../../tools/support/program.ts'
+import { isGone, isMissing, start } from '../../tools/support/program.ts'
 import { type TestNode, untilClusterOk } from '../../tools/support/redis-nodes.ts'
+import { IS_FULL } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { at, describeKinds, logsOf, startCluster, untilInfo, untilLogsShow } from './incident-cluster.ts'
 import { follow, foundAlsoInText, set, startTwo, untilGone, untilSynced } from './incident-servers.ts'
@@ -72,5 +73,23 @@ describeKinds((kind) => {
     await untilSynced(replica)
     await applyRemedy(finding)
     await untilGone('fork-memory', nodes, { logs: logsOf(nodes) })
+  })
+
+  it.runIf(IS_FULL)('finds a save that hangs, until its child goes on', { timeout: 240_000 }, async () => {
+    const nodes = await startTwo(kind)
+    const [primary, replica] = nodes
+    await set(primary, 'rdb-key-save-delay', 200_000)
+    await primary.call('bgsave')
+    const pid = Number(await until('it forks', () => /started by pid (\d+)/.exec(primary.process.output())?.[1]))
+    process.kill(pid, 'SIGSTOP')
+    onTestFinished(() => void (isGone(pid) || process.kill(pid, 'SIGKILL')))
+    await set(primary, 'rdb-key-save-delay', 0)
+    await follow(replica, primary)
+    await sleep(122_000)
+    const finding = await foundAlsoInText('save-stalled', nodes)
+    expect(finding).toMatchObject({ severity: 'error', symptoms: [{ rule: 'replica-link-down' }] })
+    process.kill(pid, 'SIGCONT')
+    await untilSynced(replica)
+    await untilGone('save-stalled', nodes)
   })
 })

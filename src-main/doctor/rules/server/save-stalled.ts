@@ -1,3 +1,4 @@
+import { greatest } from '../../../shared/extremes.ts'
 import { formatSeconds } from '../../../shared/format.ts'
 import { listedReplicas } from '../../../trib/mover/replicas-word.ts'
 import type { Deployment } from '../../deployment.ts'
@@ -31,7 +32,7 @@ export const saveStalled: Rule = {
 
 function problemAt(server: ServerSnapshot, deployment: Deployment): Problem | undefined {
   const { address, info } = server
-  const longestS = (fields: readonly string[]): number => Math.max(...fields.map((name) => numberAt(info, name) ?? 0))
+  const longestS = (fields: readonly string[]): number => greatest(fields.map((name) => numberAt(info, name) ?? 0))
   const bySizeS = (numberAt(info, 'used_memory') ?? Infinity) / SLOWEST_BYTES_PER_S
   const runningS = longestS(RUNNING_TIMES)
   const isOverdue = runningS > PATIENCE_S + Math.max(bySizeS, TIMES_THE_LAST * longestS(LAST_TIMES))
