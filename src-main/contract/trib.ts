@@ -84,7 +84,12 @@ const wanted = v.variant('kind', [
   }),
   v.object({ kind: v.literal('replicate'), nodeId: node, primaryId: node }),
   v.object({ kind: v.literal('forget'), nodeId: node }),
-  v.object({ kind: v.literal('failover'), nodeId: node, mode: v.picklist(['plain', 'force', 'takeover']) }),
+  v.object({
+    kind: v.literal('failover'),
+    nodeId: node,
+    mode: v.picklist(['plain', 'force', 'takeover']),
+    onlyIfDown: flag,
+  }),
   v.object({ kind: v.literal('restart') }),
   v.object({ kind: v.literal('spread'), hosts: places, zones: places }),
   v.object({

@@ -70,7 +70,8 @@ function ownArguments(wanted: WantedChange, seed: string): string[] {
     case 'forget':
       return ['forget', seed, wanted.nodeId]
     case 'failover':
-      return ['failover', ...(wanted.mode === 'plain' ? [] : [`--${wanted.mode}`]), seed, wanted.nodeId]
+      if (wanted.mode === 'plain') return ['failover', seed, wanted.nodeId]
+      return ['failover', `--${wanted.mode}`, ...(wanted.onlyIfDown ? ['--only-if-down'] : []), seed, wanted.nodeId]
     case 'spread':
       return ['spread', ...placeArguments('--machine', wanted.hosts), ...placeArguments('--zone', wanted.zones), seed]
     case 'restart':

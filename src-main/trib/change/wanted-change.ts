@@ -53,7 +53,12 @@ export type WantedChange =
   | { readonly kind: 'shrink'; readonly nodeIds: readonly string[]; readonly shutdown?: boolean | undefined }
   | { readonly kind: 'replicate'; readonly nodeId: string; readonly primaryId: string }
   | { readonly kind: 'forget'; readonly nodeId: string }
-  | { readonly kind: 'failover'; readonly nodeId: string; readonly mode: FailoverStep['mode'] }
+  | {
+      readonly kind: 'failover'
+      readonly nodeId: string
+      readonly mode: FailoverStep['mode']
+      readonly onlyIfDown?: boolean | undefined
+    }
   /** All nodes, one after the other, while the cluster goes on serving. */
   | { readonly kind: 'restart' }
   /** `hosts` and `zones` give a name by node id, host:port or host. */
@@ -126,7 +131,7 @@ export async function makeChange(wanted: WantedChange, request: ChangeRequest): 
     case 'forget':
       return forgetNode({ ...request, nodeId: wanted.nodeId })
     case 'failover':
-      return failOver({ ...request, nodeId: wanted.nodeId, mode: wanted.mode })
+      return failOver({ ...request, nodeId: wanted.nodeId, mode: wanted.mode, onlyIfDown: wanted.onlyIfDown })
     case 'spread':
       return spread({
         ...request,

@@ -124,6 +124,7 @@ export const RENEW_TTL = own(
 )
 export const FORCE = own('force', false, 'do not wait for the primary')
 export const TAKEOVER = own('takeover', false, 'do not ask the other primaries either')
+export const ONLY_IF_DOWN = own('only-if-down', false, 'refuse either if the primary serves clients')
 export const MOVE_BIG_KEYS = own(
   'move-big-keys',
   false,

@@ -42,6 +42,8 @@ export const stepMessages = defineMessages('step', {
   failOver: (primary: string, node: string, isPlain: boolean, mode: string) =>
     `fail over from ${primary} to ${node}${isPlain ? '' : ` (${mode})`}`,
   restart: (node: string) => `restart ${node}`,
+  primaryServes: (primary: string, replica: string) =>
+    `[ERR] ${primary} is up and serves clients, so a forced failover to ${replica} would lose writes that it has acknowledged. If you still want to change the roles, fail over without --force or --takeover.`,
   someNodeLoading: 'A node is still loading its data.',
   meetUnderWay: 'A MEET may still be on its way.',
   keptShardId: (node: string, receiver: string) =>

@@ -252,6 +252,8 @@ export interface FailoverStep {
   readonly do: 'failover'
   readonly nodeId: string
   readonly mode: 'plain' | 'force' | 'takeover'
+  /** The other modes are refused if the primary serves clients when their turn comes. */
+  readonly onlyIfDown?: boolean | undefined
   readonly primaryId: string
 }
 

@@ -6,6 +6,7 @@ import { waitFor } from '../operation/wait-joined.ts'
 import type { FailoverStep } from '../plan/step.ts'
 import { refuseUnfitReplica } from '../preflight/replica-sync.ts'
 import { lateFieldsWarning } from '../preflight/replication-faults.ts'
+import { refuseServingPrimary } from '../preflight/serving-primary.ts'
 import { TribRefusal } from '../refusal.ts'
 import { replicaHolding } from '../replica-link.ts'
 import { refuseLosingRivals, refuseLosingStrays } from '../safe-deletion.ts'
@@ -23,14 +24,15 @@ const AGAIN_MS = 6000
 const RECONNECT_MS = 2000
 
 type Mode = FailoverStep['mode']
+type Manner = Pick<FailoverStep, 'mode' | 'onlyIfDown'>
 
 /** Sends CLUSTER FAILOVER to a replica, and waits until it is a primary whose epoch wins its slots. */
 export const failover: StepSpec<FailoverStep> = {
   async perform(step, context) {
     await refuseOtherShard(step, context)
-    await promote(step.nodeId, step.mode, context)
+    await promote(step.nodeId, step, context)
   },
-  undo: ({ primaryId }, context) => promote(primaryId, 'plain', context),
+  undo: ({ primaryId }, context) => promote(primaryId, { mode: 'plain' }, context),
 }
 
 /** The replica may have got another primary since the plan was made. One of its former siblings is fine: that was a failover. */
@@ -47,9 +49,9 @@ async function refuseOtherShard({ nodeId, primaryId }: FailoverStep, { nodes }: 
   ])
 }
 
-async function promote(nodeId: string, mode: Mode, context: StepContext): Promise<void> {
+async function promote(nodeId: string, manner: Manner, context: StepContext): Promise<void> {
   const node = await context.nodes.get(nodeId)
-  if (!(await isPrimary(node))) await begin(node, mode, context)
+  if (!(await isPrimary(node))) await begin(node, manner, context)
   let askedAt = performance.now()
   await waitFor(
     context,
@@ -57,7 +59,7 @@ async function promote(nodeId: string, mode: Mode, context: StepContext): Promis
       const { myself } = await node.view()
       if (myself.role === 'primary') return lackOfEpoch(node, myself, context)
       if (performance.now() - askedAt > AGAIN_MS) {
-        await askToTakeOver(node, mode, context)
+        await askToTakeOver(node, manner, context)
         askedAt = performance.now()
       }
       return stepMessages.notPrimaryYet(node.name)
@@ -66,10 +68,11 @@ async function promote(nodeId: string, mode: Mode, context: StepContext): Promis
   )
 }
 
-async function begin(node: TribNode, mode: Mode, context: StepContext): Promise<void> {
+async function begin(node: TribNode, manner: Manner, context: StepContext): Promise<void> {
+  const { mode } = manner
   if (mode === 'plain') await waitOutOldVotes(node, context)
   if (mode !== 'takeover') await waitFor(context, () => lackOfRecognition(node, mode, context), FAILOVER_TIMEOUT_MS)
-  await askToTakeOver(node, mode, context)
+  await askToTakeOver(node, manner, context)
   if (mode !== 'plain') context.verification?.doubt(stepMessages.didNotWait(node.name))
 }
 
@@ -97,7 +100,7 @@ async function lackOfEpoch(
   return stepMessages.stillHasSlots(nodes.nameOf(rival.nodeId), node.name)
 }
 
-async function askToTakeOver(node: TribNode, mode: Mode, context: StepContext): Promise<void> {
+async function askToTakeOver(node: TribNode, { mode, onlyIfDown }: Manner, context: StepContext): Promise<void> {
   const { primaryId } = (await node.view()).myself
   if (primaryId === undefined) return
   const [primary] = await Promise.allSettled([context.nodes.get(primaryId)])
@@ -107,6 +110,7 @@ async function askToTakeOver(node: TribNode, mode: Mode, context: StepContext): 
   // Keys of foreign slots can only be moved to their owners while the primary answers, so the other modes don't check.
   if (mode === 'plain') await refuseLosingStrays(node)
   await refuseLosingRivals(node, await context.nodes.othersThan(node))
+  if (onlyIfDown && mode !== 'plain') await refuseServingPrimary(node, context.access)
   await sendFailover(node, mode, context)
 }
 

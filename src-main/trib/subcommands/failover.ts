@@ -5,6 +5,7 @@ import { tribMessages } from '../messages/trib.ts'
 import { chooseNode } from '../node-choice.ts'
 import { majorityOf } from '../plan/placement/outage.ts'
 import type { FailoverStep } from '../plan/step.ts'
+import { refuseServingPrimary } from '../preflight/serving-primary.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseUnfitSuccessor } from '../steps/failover.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -13,6 +14,7 @@ export interface FailoverRequest extends ChangeRequest {
   /** The replica that becomes the primary; if absent, the seed itself. */
   readonly nodeId?: string | undefined
   readonly mode: FailoverStep['mode']
+  readonly onlyIfDown?: boolean | undefined
 }
 
 /** Makes a replica the primary of its shard and waits until it is. @throws TribRefusal */
@@ -23,6 +25,8 @@ export function failOver(request: FailoverRequest): Promise<ChangeOutcome> {
     const primary = view.loaded.find((one) => one.myself.nodeId === myself.primaryId)
     if (primary === undefined && request.mode === 'plain')
       throw new TribRefusal('UNREACHABLE', [preflightMessages.primaryUnreachable(node.name)])
+    const onlyIfDown = request.onlyIfDown === true && request.mode !== 'plain'
+    if (onlyIfDown) await refuseServingPrimary(node, request)
     if (request.mode === 'force') await refuseLostElection(node)
     // The step checks this when its turn comes. A dry run has none, and a refusal here leaves no unfinished operation.
     await refuseUnfitSuccessor(node, primary?.node, request.mode, {
@@ -36,7 +40,15 @@ export function failOver(request: FailoverRequest): Promise<ChangeOutcome> {
       view,
       {
         kind: 'failover',
-        steps: [{ do: 'failover', nodeId: myself.nodeId, mode: request.mode, primaryId: myself.primaryId }],
+        steps: [
+          {
+            do: 'failover',
+            nodeId: myself.nodeId,
+            mode: request.mode,
+            primaryId: myself.primaryId,
+            ...(onlyIfDown && { onlyIfDown }),
+          },
+        ],
       },
       request,
     )

@@ -174,7 +174,7 @@ async function promote(
     return false
   await carryOut(
     view,
-    { kind: 'fix', steps: [{ do: 'failover', nodeId: myself.nodeId, mode, primaryId: dead.nodeId }] },
+    { kind: 'fix', steps: [{ do: 'failover', nodeId: myself.nodeId, mode, primaryId: dead.nodeId, onlyIfDown: true }] },
     request,
   )
   return true

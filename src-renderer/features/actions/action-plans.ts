@@ -120,7 +120,7 @@ export function failover(replica: TopologyNode, { nodes, topology, working }: Sc
   const voterCount = topology.shards.filter(({ slotCount }) => slotCount > 0).length
   const hasMajority = working.filter(({ slotCount }) => slotCount > 0).length * 2 > voterCount
   const mode = primary !== undefined && isWell(primary) ? 'plain' : hasMajority ? 'force' : 'takeover'
-  return plan({ kind: 'failover', nodeId: replica.nodeId, mode })
+  return plan({ kind: 'failover', nodeId: replica.nodeId, mode, ...(mode !== 'plain' && { onlyIfDown: true }) })
 }
 
 export function removeNode({ nodeId }: TopologyNode, scene: Scene): Action {

@@ -35,6 +35,8 @@ export const stepZh: Translations['step'] = {
   failOver: (primary, node, isPlain, mode) =>
     `从 ${primary} 故障转移到 ${node}${isPlain ? '' : mode === 'force' ? '（强制）' : '（直接接管）'}`,
   restart: (node) => `重启 ${node}`,
+  primaryServes: (primary, replica) =>
+    `${primary} 正在运行并为客户端提供服务，强制故障转移到 ${replica} 会丢失它已确认的写入。如果仍要交换角色，请使用不带 --force 或 --takeover 的故障转移。`,
   someNodeLoading: '有节点仍在加载数据。',
   meetUnderWay: '可能还有 MEET 在途中。',
   keptShardId: (node, receiver) =>

@@ -24,7 +24,7 @@ describe('advice', () => {
 
   it('comes with the plan that mends it', () => {
     expect(about(nodes(HEALTHY, { [A]: { health: 'fail' } }))).toEqual([
-      ['primary-down', '7000', [{ kind: 'failover', nodeId: A1, mode: 'force' }]],
+      ['primary-down', '7000', [{ kind: 'failover', nodeId: A1, mode: 'force', onlyIfDown: true }]],
     ])
     expect(about(nodes(HEALTHY, { [A]: { migrating: [{ slot: 7, toNodeId: B }] } }))).toEqual([
       ['slots-open', '7000', [{ kind: 'fix' }]],
