@@ -19,7 +19,14 @@ export type RemedyPlan =
     }
   | { readonly kind: 'forget'; readonly nodeId: string }
   | { readonly kind: 'replicate'; readonly nodeId: string; readonly primaryId: string }
-  | { readonly kind: 'failover'; readonly nodeId: string; readonly mode: 'plain' | 'force' | 'takeover' }
+  | { readonly kind: 'failover'; readonly nodeId: string; readonly mode: 'plain' }
+  /** Another step, or anybody else, may bring the primary back before this one is taken. */
+  | {
+      readonly kind: 'failover'
+      readonly nodeId: string
+      readonly mode: 'force' | 'takeover'
+      readonly onlyIfDown: true
+    }
   | {
       readonly kind: 'add-node'
       readonly host: string

@@ -43,9 +43,9 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
   startPrimary: (node: string) =>
     `Repair the network to ${node}, or start it again with its own data files and configuration.`,
   promote: (node: string) =>
-    `If no replica takes over within a few seconds after the node timeout, promote ${node}. Writes that it has not received are lost.`,
+    `If the primary stays down and no replica takes over within a few seconds after the node timeout, promote ${node}. Writes that it has not received are lost.`,
   promoteBest:
-    'If no replica takes over within a few seconds after the node timeout, promote the one with the latest data. The plan refuses one that is empty or stale.',
+    'If the primary stays down and no replica takes over within a few seconds after the node timeout, promote the one with the latest data. The plan refuses one that is empty or stale.',
   giveUpSlots:
     'Only if the primary and its files are gone for good: run slotscope trib fix with --fix-with-unreachable-masters. The slots are then served again, but all their keys are lost.',
   awaitSentinels:
@@ -88,6 +88,8 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
 
   slotsOpen: (count: number) => `${plural(count, 'slot is', 'slots are')} half migrated.`,
   openImpact: 'Clients get ASK redirects for moving slots, and commands on several keys may get TRYAGAIN.',
+  openAfterFailover:
+    'One end of the move has failed over. Keys that had moved read as missing, or clients are redirected in a circle.',
   abandoned: 'A reshard was probably interrupted: nothing moved while the doctor watched.',
   openUndecided: 'A reshard is under way or was interrupted. One look at the cluster cannot tell which.',
   closeSlots:

@@ -16,6 +16,8 @@ export const doctorMessages = defineMessages('doctor', {
   lacksLaterWrites: 'Before a running primary is replaced by force, stop its writes and back it up again.',
   stillTakesWrites: (primary: string) =>
     `${primary} still runs, and the promotion discards whatever it accepts until then. So run the next commands one at a time.`,
+  checkStillDown:
+    'Check just before the next step that the primary is still down. If it is back, skip the failover: it would lose what the primary has acknowledged since.',
   refuseWrites: (primary: string) =>
     `Make ${primary} refuse writes. Before Redis 7.0 this does not stop scripts, so stop the clients that send them. If it has keys then, BGSAVE it once more, wait until that has succeeded, and copy the new file.`,
   allowWrites: (primary: string) =>

@@ -49,6 +49,11 @@ export const placementMessages = defineMessages('placement', {
     `${domain}: ${count} of ${total} primaries with slots`,
   holdsSentinels: (domain: string, primary: string, count: number, total: number, needed: number) =>
     `${domain}: primary ${primary} and ${count} of ${plural(total, 'sentinel')}; a failover needs ${needed}`,
+  longerTimeout: (nodes: string, setting: string) => `${setting} is much longer at ${nodes} than elsewhere.`,
+  failoverWaits: (time: string) => `A failover that needs the votes of these nodes begins only after ${time}.`,
+  ownTimeouts: 'Each voter judges a failure by its own timeout. Probably a change reached only some of them.',
+  alignTimeouts: (setting: string) =>
+    `While all primaries run and all replicas have their link, give ${setting} the same value everywhere.`,
   moreShards: (count: number) => `and ${count} more`,
   domainDown: (domain: string, count: number) => `All ${count} nodes of ${domain} are down.`,
   untilFailover: 'Commands for its primaries fail until they return or replicas take over.',

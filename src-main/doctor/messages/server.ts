@@ -13,6 +13,8 @@ export const serverRuleMessages = defineMessages('serverRule', {
   memoryFull: (node: string, limit: string) => `${node} refuses writes: it has reached its maxmemory of ${limit}.`,
   noEviction: 'Its maxmemory-policy is noeviction, so it does not evict keys to make room.',
   importMode: 'Its import-mode is on, so it neither evicts keys nor removes expired ones.',
+  littleToEvict: (policy: string) =>
+    `Its maxmemory-policy, ${policy}, evicts only keys with an expiry, and fewer than 5% have one.`,
   nothingToEvict: (policy: string) => `It has no keys left that its maxmemory-policy, ${policy}, may evict.`,
   evictsByPolicy: (policy: string) => `At maxmemory it evicts keys (${policy}). That is normal for a cache.`,
   holdsPrimaryData: 'A replica holds all the data of its primary.',

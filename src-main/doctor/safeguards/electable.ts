@@ -3,7 +3,7 @@ import { numberAt } from '../fields.ts'
 import type { Member } from '../member.ts'
 import { hasFailoverOff } from '../placement.ts'
 import { addressIn } from '../replication-members.ts'
-import { isStale, isWorking } from '../rules/cluster/helpers/members.ts'
+import { isWorking } from '../rules/cluster/helpers/members.ts'
 import { isDown, obstacleOf } from '../rules/sentinel/helpers/rows.ts'
 
 interface Candidate {
@@ -17,8 +17,8 @@ interface Candidate {
 /** The replicas that the servers may promote, once whatever blocks the failover is repaired. */
 export function electableIn({ replicas }: Shard, { kind, sentinels }: Deployment): Member[] {
   const running = replicas.filter((replica) => !replica.isDown)
-  // A lower offset only delays a replica's first attempt.
-  if (kind === 'cluster') return running.filter((replica) => !hasFailoverOff(replica) && !isStale(replica))
+  // A lower offset only delays a replica's first attempt. Whether it is too stale depends on settings that may be unknown, or be changed next.
+  if (kind === 'cluster') return running.filter((replica) => !hasFailoverOff(replica))
   if (kind !== 'sentinel') return []
   const candidates = running
     .filter(({ primaryId }) => !running.some(({ id }) => id === primaryId))

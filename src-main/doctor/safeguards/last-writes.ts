@@ -5,6 +5,7 @@ import { doctorMessages } from '../messages/doctor.ts'
 import { nodeList } from '../rules/server/helpers/node-list.ts'
 import { configSet } from '../rules/server/helpers/steps.ts'
 import type { ServerSnapshot } from '../snapshot.ts'
+import { forcesFailover } from './step-effects.ts'
 
 const [MIN_REPLICAS, MAX_LAG] = ['min-replicas-to-write', 'min-replicas-max-lag']
 const BLOCKING = '99'
@@ -25,6 +26,13 @@ export function keepingLastWrites(promotion: RemedyStep, primary: ServerSnapshot
     promotion,
     { text: doctorMessages.allowWrites(address), commands: allow },
   ].map((step) => ({ ...step, isFallback: promotion.isFallback }))
+}
+
+/** Unlike `trib`, a bare command does not look whether the primary has come back and taken writes since the diagnosis. */
+export function beforeForcedCommand(step: RemedyStep): RemedyStep[] {
+  return forcesFailover(step)
+    ? [{ text: doctorMessages.checkStillDown, needsDecision: true, isFallback: step.isFallback }]
+    : []
 }
 
 /** Any repair of the sentinels can complete a quorum, and they do not stop the writes at a primary that they replace. */

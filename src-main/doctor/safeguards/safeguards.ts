@@ -14,7 +14,7 @@ import { backupStep, isFullyLinked } from './backup.ts'
 import { decisionSteps } from './decision.ts'
 import { electableIn, hasUnlistedCandidates } from './electable.ts'
 import type { FileHazards } from './file-hazards.ts'
-import { beforeSentinelRepair, failoverCautions, keepingLastWrites } from './last-writes.ts'
+import { beforeForcedCommand, beforeSentinelRepair, failoverCautions, keepingLastWrites } from './last-writes.ts'
 import { cannotSave, maySyncSoon, pauseSync, resumeSync } from './pause-sync.ts'
 import { Copies } from './possible-loss.ts'
 import {
@@ -126,7 +126,7 @@ export class Safeguards {
     const [replica] = isPlanned ? [] : this.#promoted(step)
     const primary = replica && this.#shardOf.get(replica)!.primary
     const isRunning = primary !== replica && primary?.server?.info?.get('role') === 'master'
-    return isRunning ? keepingLastWrites(step, primary.server) : [step]
+    return isRunning ? keepingLastWrites(step, primary.server) : [...beforeForcedCommand(step), step]
   }
 
   #backup(

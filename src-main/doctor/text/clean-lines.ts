@@ -16,6 +16,9 @@ const FIELD_START = / (?=[a-z][\w|.-]{1,60}:[^ ]|# [A-Z])/g
 const AFTER_NODE = / (?=vars currentEpoch |cluster_state:|[\w.-]{1,255}:\d{1,5}> )/g
 /** Not the stars that mask an address, nor those that make a port a title. */
 const BOLD = /(?<=^| )\*\*(?!\d{4,5}\*\*$)(\w[^*]{0,1000})\*\*(?= |$)/g
+/** Among a node's flags: bold ones, and commas as prose or a Chinese keyboard has them. */
+const ODD_FLAG =
+  /(?<=myself|master|slave|replica|fail\??)(?:, ?|，)(?:\*\*)?(master|slave|fail\??|noaddr|nofailover)(?:\*\*)?(?=[ ,，])/g
 const NUMBERING = /^(?:\d{1,7}[)#~] ){1,8}/
 /** Longer strings than any in the replies that we read would overflow the stack of the regular expression. */
 const JSON_TOKEN = /("(?:[^"\\]|\\.){0,20000}")|(-?\d+)|[[\]{},: ]+|null/y
@@ -40,6 +43,7 @@ function withoutMarkup(line: string): string {
   const text = line
     .replace(/&(?:gt|lt|quot|amp);/g, (entity) => ENTITIES[entity]!)
     .replace(BOLD, '$1')
+    .replace(ODD_FLAG, ',$1')
     .replace(/ {2,}/g, ' ')
   const unquoted = asciiTrim(text.replace(/^[> ]+/, '').replace(/^[\w.-]{1,100}\d \|(?: |$)/, ''))
   if (/^(```|~~~)[\w-]*$/.test(unquoted)) return '```'

@@ -33,8 +33,9 @@ export const clusterRuleZh: Translations['clusterRule'] = {
   secureReplicas: (replicas) =>
     `${replicas} 的数据可能比主节点的文件更新，而主节点一旦运行，它就会复制主节点。除非主节点的文件是最新的，否则请先恢复该副本并再次诊断。无论如何，都请把它的文件复制到别处。`,
   startPrimary: (node) => `修复通往 ${node} 的网络，或用它自己的数据文件和配置重新启动它。`,
-  promote: (node) => `如果节点超时后几秒内仍无副本接管，请提升 ${node}。它未收到的写入会丢失。`,
-  promoteBest: '如果节点超时后几秒内仍无副本接管，请提升数据最新的副本。该计划会拒绝空的或过旧的副本。',
+  promote: (node) => `如果主节点仍未恢复，且节点超时后几秒内仍无副本接管，请提升 ${node}。它未收到的写入会丢失。`,
+  promoteBest:
+    '如果主节点仍未恢复，且节点超时后几秒内仍无副本接管，请提升数据最新的副本。该计划会拒绝空的或过旧的副本。',
   giveUpSlots:
     '仅当主节点及其文件已永久丢失时：带 --fix-with-unreachable-masters 运行 slotscope trib fix。这些槽会恢复服务，但其中的键全部丢失。',
   awaitSentinels: '哨兵会在 down-after-milliseconds 之后提升一个副本。如果没有，请把哨兵的日志交给诊断。',
@@ -72,6 +73,7 @@ export const clusterRuleZh: Translations['clusterRule'] = {
 
   slotsOpen: (count) => `有 ${count} 个槽处于迁移中途。`,
   openImpact: '客户端访问迁移中的槽会收到 ASK 重定向，多键命令可能收到 TRYAGAIN。',
+  openAfterFailover: '迁移的一端已发生故障转移。已迁移的键读起来像是不存在，或者客户端被循环重定向。',
   abandoned: '重新分片很可能被中断了：诊断期间没有任何迁移进展。',
   openUndecided: '重新分片正在进行或已被中断。仅凭一次观察无法判断。',
   closeSlots:

@@ -14,6 +14,8 @@ export const doctorZh: Translations['doctor'] = {
     `请先处理诊断结果 ${rule}，然后重新诊断。在此之前无法确定哪台服务器持有哪些数据，后面的步骤可能保留错误的那一份。`,
   lacksLaterWrites: '强制取代仍在运行的主节点之前，请停止对它的写入并再次备份。',
   stillTakesWrites: (primary) => `${primary} 仍在运行，提升副本会丢弃它此前接受的所有写入。因此请逐条执行后面的命令。`,
+  checkStillDown:
+    '在执行下一步之前，确认主节点仍处于下线状态。如果它已恢复，请跳过故障转移，否则会丢失它此后确认的写入。',
   refuseWrites: (primary) =>
     `让 ${primary} 拒绝写入。在 Redis 7.0 之前这不能阻止脚本，因此请停止发送脚本的客户端。如果它此时有键，请再执行一次 BGSAVE，等待成功后复制新文件。`,
   allowWrites: (primary) =>

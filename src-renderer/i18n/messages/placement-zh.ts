@@ -35,6 +35,10 @@ export const placementZh: Translations['placement'] = {
   holdsPrimaries: (domain, count, total) => `${domain}：${total} 个持有槽的主节点中的 ${count} 个`,
   holdsSentinels: (domain, primary, count, total, needed) =>
     `${domain}：主节点 ${primary} 以及 ${total} 个哨兵中的 ${count} 个；故障转移需要 ${needed} 个`,
+  longerTimeout: (nodes, setting) => `${nodes} 的 ${setting} 远大于其他节点。`,
+  failoverWaits: (time) => `需要这些节点投票的故障转移要在 ${time} 之后才会开始。`,
+  ownTimeouts: '每个投票者都按自己的超时判断故障。很可能某次修改只到达了其中一部分。',
+  alignTimeouts: (setting) => `在所有主节点都在运行、所有副本都已连接时，将各处的 ${setting} 设为相同的值。`,
   moreShards: (count) => `另有 ${count} 项`,
   domainDown: (domain, count) => `${domain} 的 ${count} 个节点全部下线。`,
   untilFailover: '在其主节点恢复或被副本接替之前，发给它们的命令都会失败。',

@@ -11,6 +11,7 @@ export const serverRuleZh: Translations['serverRule'] = {
   memoryFull: (node, limit) => `${node} 拒绝写入：已达到 maxmemory（${limit}）。`,
   noEviction: '它的 maxmemory-policy 是 noeviction，不会淘汰键来腾出空间。',
   importMode: '它的 import-mode 已开启，因此既不淘汰键，也不删除过期的键。',
+  littleToEvict: (policy) => `它的 maxmemory-policy（${policy}）只淘汰带过期时间的键，而这样的键不到 5%。`,
   nothingToEvict: (policy) => `已没有可按其 maxmemory-policy（${policy}）淘汰的键。`,
   evictsByPolicy: (policy) => `达到 maxmemory 时它会淘汰键（${policy}）。这对缓存来说是正常的。`,
   holdsPrimaryData: '副本保存其主节点的全部数据。',

@@ -17,7 +17,7 @@ import {
   untilInfo,
   untilLogsShow,
 } from './incident-cluster.ts'
-import { foundAlsoInText } from './incident-servers.ts'
+import { breakLink, foundAlsoInText } from './incident-servers.ts'
 
 // A replica logs why it cannot take over only after five seconds, so only the full tier waits for that.
 describeKinds((kind) => {
@@ -65,6 +65,23 @@ describeKinds((kind) => {
     expect(finding).toMatchObject({ severity: 'error', nodes: [at(a)], value: 5461 })
     await applyRemedy(finding)
     expect(await replica.call('get', '{b}0')).toBe('1')
+  })
+
+  it('forces no failover once the primary is back and serves clients', async () => {
+    const { nodes, restart } = await startCluster(kind, { timeoutMs: 4000 })
+    const [before, b, , replica] = nodes
+    await replica.call('config', 'set', 'cluster-replica-no-failover', 'yes')
+    await before.call('save')
+    await before.crash()
+    const finding = (await diagnoseLive([at(b)], QUICKLY)).find(({ rule }) => rule === 'primary-down')!
+    await breakLink(replica)
+    const primary = await restart(before)
+    await until('it takes writes', () => primary.call('set', '{b}0', 'later'))
+    await expect(applyRemedy(finding)).rejects.toThrow('is up and serves clients')
+    expect([await primary.call('get', '{b}0'), await replica.text('role')]).toEqual([
+      'later',
+      expect.stringMatching(/^slave/),
+    ])
   })
 
   it('warns that two primaries can elect nobody, which a crash confirms', async () => {

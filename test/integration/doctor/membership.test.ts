@@ -115,7 +115,7 @@ describePods((story, kind) => {
     })
     const finding = await diagnosed('lost-identity', pods)
     expect(finding.remedy.flatMap(({ plan }) => plan ?? [])).toEqual([
-      { kind: 'failover', nodeId: replica.id, mode: 'takeover' },
+      { kind: 'failover', nodeId: replica.id, mode: 'takeover', onlyIfDown: true },
     ])
     await applyRemedy(finding)
     await untilListed([a], new RegExp(`${replica.id} .* 10922-16383`))

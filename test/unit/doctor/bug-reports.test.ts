@@ -34,6 +34,11 @@ describe('cited log lines', () => {
 })
 
 describe('cited outputs', () => {
+  it.each(['master,**fail**', 'master，fail', 'master, fail'])('reads the flags %s', async (flags) => {
+    const failed = (text: string) => read(nodes().replace('16379 master', `16379 ${text}`))
+    expect((await failed(flags)).servers).toEqual((await failed('master,fail')).servers)
+  })
+
   it.each(['1', '10', '109', '1092'])('sees no conflict in a last range that is cut to %s', async (rest) => {
     const lines = ['0-5460', '5461-10922', rest].map(
       (slots, i) =>

@@ -190,7 +190,7 @@ it('comments out a promotion that would drop the later writes of a chained repli
     'slotscope cli -h c -p 1 BGSAVE SCHEDULE',
     '# slotscope cli -h r -p 1 REPLICAOF NO ONE',
   ])
-  expect(String(remedy.at(-2).text)).toContain('c:1 has all the writes of the others')
+  expect(String(remedy.at(-3).text)).toContain('c:1 has all the writes of the others')
 })
 
 it('saves no empty primary over its snapshot', () => {
@@ -218,9 +218,10 @@ it('knows which of two primaries left their common history later', () => {
 
 it('secures the files of a dead primary, and makes room, before a promotion', () => {
   const full = { used_memory: 8e6, maxmemory: 4e6, maxmemory_policy: 'allkeys-lru' }
-  expect(stepsOf('primary-down', { failure: { reason: 'unreachable', text: '' } }, full).slice(-3)).toEqual([
+  expect(stepsOf('primary-down', { failure: { reason: 'unreachable', text: '' } }, full).slice(-4)).toEqual([
     expect.stringContaining('CONFIG SET maxmemory'),
     expect.stringMatching(/^Before a replica takes over, copy .* of p:1 .* 10 min/),
+    expect.stringContaining('the primary is still down'),
     '# slotscope cli -h r -p 1 REPLICAOF NO ONE',
   ])
 })

@@ -14,7 +14,7 @@ import { addressesOf, serversOf } from '../server/helpers/servers.ts'
 import { failingSlotCount, withOnlyClusterInfo } from './helpers/cluster-info.ts'
 import { type Cluster, clustersOf, hasMajority, isForgotten } from './helpers/clusters.ts'
 import { quoteLoss, quoteSome, quoteState } from './helpers/evidence.ts'
-import { isWorking, keyCountOf, hadLinkToTheEnd, promotionByHand, successorIn } from './helpers/members.ts'
+import { isWorking, keyCountOf, hadLinkToTheEnd, promotionByHand, promotionOf, successorIn } from './helpers/members.ts'
 import { restartSteps } from './helpers/saving.ts'
 
 const WITHOUT_DETAILS = [{ text: clusterRuleMessages.restartOnlyWithData }, { text: clusterRuleMessages.giveAllViews }]
@@ -94,7 +94,7 @@ function clusterRemedy(shard: Shard, canElect: boolean): RemedyStep[] {
   const promotion: RemedyStep = isKnownBest
     ? {
         text: clusterRuleMessages.promote(successor.address),
-        plan: { kind: 'failover', nodeId: successor.id, mode: 'force' },
+        ...promotionOf(successor, 'force'),
       }
     : { text: clusterRuleMessages.promoteBest, plan: { kind: 'fix' } }
   return [

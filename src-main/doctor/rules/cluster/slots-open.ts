@@ -1,4 +1,5 @@
 import type { Problem } from '../../finding.ts'
+import type { Member } from '../../member.ts'
 import { clusterRuleMessages } from '../../messages/cluster.ts'
 import type { Rule } from '../../rule.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
@@ -9,7 +10,8 @@ import { openSlotsOf } from './helpers/members.ts'
 export const slotsOpen: Rule = {
   name: 'slots-open',
   reference: {
-    finds: 'Slots that are migrating or importing while no reshard is seen. Text cannot tell whether one is under way.',
+    finds:
+      'Slots that are migrating or importing while no reshard is seen. Text cannot tell whether one is under way. It is an error if the node at the other end has become a replica.',
     remedy: '`trib fix`, once no tool is moving slots.',
   },
   kinds: ['cluster'],
@@ -24,12 +26,13 @@ function inCluster(cluster: Cluster): Problem[] {
   )
   if (open.length === 0) return []
   const value = new Set(open.flatMap(openSlotsOf)).size
+  const isBroken = open.some((member) => peerIdsOf(member).some((id) => cluster.members.get(id)?.role === 'replica'))
   return [
     {
-      severity: 'warning',
+      severity: isBroken ? 'error' : 'warning',
       nodes: addressesOf(open),
       summary: clusterRuleMessages.slotsOpen(value),
-      impact: clusterRuleMessages.openImpact,
+      impact: isBroken ? clusterRuleMessages.openAfterFailover : clusterRuleMessages.openImpact,
       cause: open.every(({ server }) => server?.earlier?.view !== undefined)
         ? clusterRuleMessages.abandoned
         : clusterRuleMessages.openUndecided,
@@ -38,4 +41,11 @@ function inCluster(cluster: Cluster): Problem[] {
       value,
     },
   ]
+}
+
+function peerIdsOf({ listings }: Member): string[] {
+  return listings.flatMap(({ line }) => [
+    ...line.migrating.map(({ toNodeId }) => toNodeId),
+    ...line.importing.map(({ fromNodeId }) => fromNodeId),
+  ])
 }

@@ -1,3 +1,4 @@
+import { surplusKeyCount } from '../../../topology/replication/key-gap.ts'
 import type { Deployment, Shard } from '../../deployment.ts'
 import type { Problem } from '../../finding.ts'
 import type { Member } from '../../member.ts'
@@ -40,7 +41,7 @@ function problemOf({ primary, replicas }: Shard, { kind, sentinels }: Deployment
   const toChange = isBarred(primary) ? [...barred, toldBy(primary)] : barred
   const hasOther = replicas.some((replica) => !replica.isDown && !isBarred(replica))
   // Once the primary counts as failed, changing the setting is a promotion that nothing checks.
-  const mayPromoteStale = !isWorking(primary) || barred.some(({ info }) => info?.get('master_link_status') === 'down')
+  const mayPromoteStale = !isWorking(primary) || barred.some((replica) => mayLackWrites(replica, toldBy(primary)))
   return {
     severity: hasOther ? 'info' : 'warning',
     nodes: addressesOf(barred),
@@ -56,6 +57,11 @@ function problemOf({ primary, replicas }: Shard, { kind, sentinels }: Deployment
           keepSettings(toChange),
         ],
   }
+}
+
+function mayLackWrites({ info }: ServerSnapshot, primary: ServerSnapshot): boolean {
+  if (info?.get('master_link_status') === 'down') return true
+  return info !== undefined && primary.info !== undefined && surplusKeyCount(primary.info, info) > 0
 }
 
 /** As a remedy leaves one that it has barred and later promoted. */

@@ -8,7 +8,7 @@ import { serverRuleMessages } from '../../messages/server.ts'
 import type { Rule } from '../../rule.ts'
 import type { ServerSnapshot } from '../../snapshot.ts'
 import { type Link, linksOf, replicasOf } from '../replication/helpers/links.ts'
-import { isReplyingWith, NEARLY_FULL_SHARE, raisedLimitBytes, usedBytesOf } from './helpers/counters.ts'
+import { isReplyingWith, keyspaceCount, NEARLY_FULL_SHARE, raisedLimitBytes, usedBytesOf } from './helpers/counters.ts'
 import { beforeWrites } from './helpers/disk-errors.ts'
 import { canEvict, canGrow, isInImportMode, wantedMaxmemory } from './helpers/memory-limits.ts'
 import { dataServers, isReplica } from './helpers/servers.ts'
@@ -17,13 +17,14 @@ import { configSet, keepSettings, MB, megabytes } from './helpers/steps.ts'
 /** A full node drops just below its limit whenever a client's buffers are freed. */
 const HOVER_SHARE = 0.02
 const HOVER_BYTES = MB
+const FEW_SHARE = 0.05
 const QUOTED = ['used_memory', 'maxmemory', 'maxmemory_policy', 'errorstat_OOM']
 
 export const memoryFull: Rule = {
   name: 'memory-full',
   reference: {
     finds:
-      'A node that uses 90% of `maxmemory`. It is an error if a primary refuses writes: it has nothing to evict, and is over the limit, or within 2% or 1 MB of it after OOM replies. For a replica or a node that can evict it is only information.',
+      'A node that uses 90% of `maxmemory`. It is an error if a primary refuses writes: it has nothing to evict, and is over the limit, or within 2% or 1 MB of it after OOM replies. For a replica or a node that can evict at least 5% of its keys it is only information.',
     remedy: 'Raise `maxmemory`, on the replicas first, or store less on the node.',
   },
   backup: 'needless',
@@ -60,6 +61,13 @@ function problemAt(server: ServerSnapshot, deployment: Deployment): Problem | un
       summary: serverRuleMessages.memoryFull(address, limit),
       impact: serverRuleMessages.oomNow,
     }
+  if (canEvict(server, room) && hasFewCandidates(server, room))
+    return {
+      ...found,
+      severity: 'warning',
+      impact: serverRuleMessages.oomSoon,
+      cause: serverRuleMessages.littleToEvict(room.policy),
+    }
   if (canEvict(server, room))
     return {
       ...found,
@@ -68,6 +76,11 @@ function problemAt(server: ServerSnapshot, deployment: Deployment): Problem | un
       cause: serverRuleMessages.evictsByPolicy(room.policy),
     }
   return { ...found, severity: 'warning', impact: serverRuleMessages.oomSoon }
+}
+
+function hasFewCandidates({ info }: ServerSnapshot, { policy }: Room): boolean {
+  const [keyCount = 0, expiringCount = 0] = [keyspaceCount(info, 'keys'), keyspaceCount(info, 'expires')]
+  return policy.startsWith('volatile') && expiringCount < keyCount * FEW_SHARE
 }
 
 function whyNoEviction(server: ServerSnapshot, { evicts, policy }: Room): Message {

@@ -98,7 +98,7 @@ describe('promotion', () => {
   it('chooses the replica with the highest offset', () => {
     const view = { ...A_FAILED, 1: replica('a') }
     expect(plans(live(node('d', view, unlinked(2, 5, 10)), node('1', view, unlinked(2, 5, 20))))).toEqual([
-      { kind: 'failover', nodeId: '1'.repeat(40), mode: 'force' },
+      { kind: 'failover', nodeId: '1'.repeat(40), mode: 'force', onlyIfDown: true },
     ])
   })
 
@@ -178,5 +178,50 @@ describe('the layout', () => {
   it('shows shard ids that differ in a nodes.conf', () => {
     const shardIds = fields({ ['a'.repeat(40)]: 'one', ['d'.repeat(40)]: 'other' })
     expect(brief(pasted(node('b', {}, { viewSource: 'nodes.conf', shardIds })))).toEqual(['warning corrupt-nodes-conf'])
+  })
+})
+
+describe('faults between nodes', () => {
+  const all = (...servers: ServerSnapshot[]) => findingsOf(snapshot(servers))
+
+  it('holds a takeover while a replica of another shard only seems too stale to be elected', () => {
+    const findings = live(
+      node('c', TWO_SUSPECTED),
+      node('d', TWO_SUSPECTED, unlinked(2)),
+      node('e', TWO_SUSPECTED, unlinked(-1, 0)),
+    )
+    const { remedy } = findings.find(({ rule }) => rule === 'no-majority')!
+    expect(remedy.flatMap(({ shell }) => shell)).toEqual([
+      expect.stringMatching(/^slotscope .* 10.0.0.14 .* cluster-replica-no-failover yes$/),
+      expect.stringMatching(/^# slotscope trib failover --takeover --only-if-down/),
+    ])
+  })
+
+  it('holds a longer node timeout, which would let a stale replica be elected', () => {
+    const config = { 'cluster-node-timeout': 15_000 }
+    const slowCommands = [{ name: 'KEYS', durationMs: 12_000, atMs: 0 }]
+    const findings = all(
+      node('b', A_FAILED, { config, slowCommands }),
+      node('d', A_FAILED, { config, ...unlinked(300) }),
+    )
+    const lines = findings.find(({ rule }) => rule === 'stalled-primary')!.remedy.flatMap(({ shell }) => shell)
+    expect(lines.filter((line) => line.includes('cluster-node-timeout'))).toEqual(
+      Array(2).fill(expect.stringMatching(/^# /)),
+    )
+  })
+
+  it.each([
+    ['b', 'warning slots-open'],
+    ['e', 'error slots-open'],
+  ])('judges a slot that migrates to %s', (peer, expected) => {
+    expect(brief(live(node('a', { a: primary(`0-5460 [7->-<${peer}>]`) })))).toEqual([expected])
+  })
+
+  it.each([
+    [30_000, []],
+    [30_001, ['warning timeouts-differ']],
+  ])('compares a node timeout of %i ms with that of the other primaries', (timeoutMs, expected) => {
+    const withTimeout = (name: string, ms: number) => node(name, {}, { config: { 'cluster-node-timeout': ms } })
+    expect(brief(all(withTimeout('a', 15_000), withTimeout('b', timeoutMs)))).toEqual(expected)
   })
 })

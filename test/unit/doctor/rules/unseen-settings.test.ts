@@ -42,3 +42,20 @@ it('takes a name and its IP for one host, and says so if it cannot tell', () => 
   expect(unresolved.notes.map(String)).toEqual([expect.stringContaining('use --machine')])
   expect(evidenceText(anonymize(evidence('fd00::1')))).not.toContain('fd00')
 })
+
+it('warns of a full node that may evict hardly any key', () => {
+  const info = { role: 'master', used_memory: 2e7, maxmemory: 2e7, maxmemory_policy: 'volatile-lru' }
+  const found = [3, 300].flatMap((count) =>
+    rulesOf(server('db-a:1', { info: { ...info, db0: `keys=1000,expires=${count}` } })),
+  )
+  expect(found).toEqual(['warning memory-full', 'info memory-full'])
+})
+
+it('knows that Valkey 9.1 cannot send expiring hash fields to Valkey 8', () => {
+  const replica = server('db-b:1', { info: { ...REPLICA, valkey_version: '8.1.0' } })
+  const isFound = (count: number) => {
+    const info = { role: 'master', valkey_version: '9.1.0', db0: `keys=1,expires=0,keys_with_volatile_items=${count}` }
+    return rulesOf(server('db-a:1', { info }), replica).includes('warning incompatible-versions')
+  }
+  expect([isFound(0), isFound(1)]).toEqual([false, true])
+})

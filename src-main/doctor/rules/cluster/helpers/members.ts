@@ -117,7 +117,7 @@ export function isStale(replica: Member): boolean {
 }
 
 export function promotionOf({ id, address }: Member, mode: 'force' | 'takeover'): Omit<RemedyStep, 'text'> {
-  return { plan: { kind: 'failover', nodeId: id, mode }, seed: address }
+  return { plan: { kind: 'failover', nodeId: id, mode, onlyIfDown: true }, seed: address }
 }
 
 /** Without cluster mode. A replica that is left behind would be promoted by the next diagnosis. */

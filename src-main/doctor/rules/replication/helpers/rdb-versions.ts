@@ -1,6 +1,7 @@
 import { versionNumber } from '../../../../client/server-facts.ts'
 import { readsRdbVersion } from '../../../../trib/preflight/readable.ts'
 import type { ServerSnapshot } from '../../../snapshot.ts'
+import { keyspaceCount } from '../../server/helpers/counters.ts'
 import type { Link } from './links.ts'
 
 /** The version of RDB from each release on, the newest first. That of releases after those that the tests run is unknown. */
@@ -22,7 +23,7 @@ const VALKEY: Releases = [
   [9_000_000, 80],
   [7_002_000, 11],
 ]
-/** Valkey 9.1 sends this version to replicas that don't know its own, as long as the data can be written in it. */
+/** Valkey 9.1 sends this version to replicas that don't know its own, as long as no hash field expires. */
 const FALLBACK = { firstRelease: 9_001_000, rdbVersion: 11 }
 
 function rdbVersionOf({ info }: ServerSnapshot): number | undefined {
@@ -36,6 +37,8 @@ function rdbVersionOf({ info }: ServerSnapshot): number | undefined {
 export function refusesFormat({ replica, primary }: Link): boolean {
   const [own, sent] = [rdbVersionOf(replica), rdbVersionOf(primary)]
   if (own === undefined || sent === undefined || replica.config?.get('rdb-version-check') === 'relaxed') return false
-  const fallsBack = (versionNumber(primary.info?.get('valkey_version')) ?? 0) >= FALLBACK.firstRelease
+  const fallsBack =
+    (versionNumber(primary.info?.get('valkey_version')) ?? 0) >= FALLBACK.firstRelease &&
+    !keyspaceCount(primary.info, 'keys_with_volatile_items')
   return !readsRdbVersion(own, fallsBack ? FALLBACK.rdbVersion : sent)
 }
