@@ -75,21 +75,26 @@ describeKinds((kind) => {
     await untilGone('fork-memory', nodes, { logs: logsOf(nodes) })
   })
 
-  it.runIf(IS_FULL)('finds a save that hangs, until its child goes on', { timeout: 240_000 }, async () => {
-    const nodes = await startTwo(kind)
-    const [primary, replica] = nodes
-    await set(primary, 'rdb-key-save-delay', 200_000)
-    await primary.call('bgsave')
-    const pid = Number(await until('it forks', () => /started by pid (\d+)/.exec(primary.process.output())?.[1]))
-    process.kill(pid, 'SIGSTOP')
-    onTestFinished(() => void (isGone(pid) || process.kill(pid, 'SIGKILL')))
-    await set(primary, 'rdb-key-save-delay', 0)
-    await follow(replica, primary)
-    await sleep(122_000)
-    const finding = await foundAlsoInText('save-stalled', nodes)
-    expect(finding).toMatchObject({ severity: 'error', symptoms: [{ rule: 'replica-link-down' }] })
-    process.kill(pid, 'SIGCONT')
-    await untilSynced(replica)
-    await untilGone('save-stalled', nodes)
-  })
+  // It waits for two minutes, so one kind has to do.
+  it.runIf(IS_FULL && kind === 'redis-server')(
+    'finds a save that hangs, until its child goes on',
+    { timeout: 240_000 },
+    async () => {
+      const nodes = await startTwo(kind)
+      const [primary, replica] = nodes
+      await set(primary, 'rdb-key-save-delay', 200_000)
+      await primary.call('bgsave')
+      const pid = Number(await until('it forks', () => /started by pid (\d+)/.exec(primary.process.output())?.[1]))
+      process.kill(pid, 'SIGSTOP')
+      onTestFinished(() => void (isGone(pid) || process.kill(pid, 'SIGKILL')))
+      await set(primary, 'rdb-key-save-delay', 0)
+      await follow(replica, primary)
+      await sleep(122_000)
+      const finding = await foundAlsoInText('save-stalled', nodes)
+      expect(finding).toMatchObject({ severity: 'error', symptoms: [{ rule: 'replica-link-down' }] })
+      process.kill(pid, 'SIGCONT')
+      await untilSynced(replica)
+      await untilGone('save-stalled', nodes)
+    },
+  )
 })
