@@ -29,7 +29,11 @@ export function slotMoves(topology: Topology): SlotMove[] {
     pairs.set(id, known)
     return known
   }
-  for (const node of topology.nodes) {
+  const openIds = new Set(
+    topology.nodes.filter((node) => node.migrating.length + node.importing.length > 0).map(({ nodeId }) => nodeId),
+  )
+  // Valkey's replicas repeat the open slots of their primaries.
+  for (const node of topology.nodes.filter(({ primaryId }) => !openIds.has(primaryId ?? ''))) {
     for (const { slot, toNodeId } of node.migrating) pair(node.nodeId, toNodeId).out.add(slot)
     for (const { slot, fromNodeId } of node.importing) pair(fromNodeId, node.nodeId).in.add(slot)
   }
