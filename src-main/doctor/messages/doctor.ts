@@ -18,6 +18,8 @@ export const doctorMessages = defineMessages('doctor', {
     `${primary} still runs, and the promotion discards whatever it accepts until then. So run the next commands one at a time.`,
   checkStillDown:
     'Check just before the next step that the primary is still down. If it is back, skip the failover: it would lose what the primary has acknowledged since.',
+  mayBeReplaced: (replicas: string) =>
+    `The doctor has not heard from ${replicas}. If the network is split, the sentinels on the other side may have promoted a replica, and all that the old primary accepts from now on is lost. Check that from the other side first.`,
   refuseWrites: (primary: string) =>
     `Make ${primary} refuse writes. Before Redis 7.0 this does not stop scripts, so stop the clients that send them. If it has keys then, BGSAVE it once more, wait until that has succeeded, and copy the new file.`,
   allowWrites: (primary: string) =>

@@ -3,6 +3,13 @@ import { plural } from '../../shared/plural.ts'
 
 export const membershipRuleMessages = defineMessages('membershipRule', {
   moved: (nodes: string) => `The address of ${nodes} has changed, and other nodes do not know the new one.`,
+  sharedEndpoint: (addresses: string) =>
+    `Several nodes give clients the address ${addresses}, where only one of them answers.`,
+  sharedEndpointImpact:
+    'Requests for the other nodes are redirected in a circle. The doctor has not checked those nodes.',
+  sharedEndpointCause: 'Probably a configuration was copied, or the nodes announce the address of a load balancer.',
+  announceOwnEndpoint:
+    'Give each node its own values for the settings that begin with cluster-announce, such as the host name and the port. Then run the doctor again.',
   probablyMoved: (nodes: string) =>
     `No other node has answered ${nodes} since the restart, probably because all addresses have changed.`,
   movedImpact: 'Clients get CLUSTERDOWN, or redirects to addresses that lead nowhere.',

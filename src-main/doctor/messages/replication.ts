@@ -52,6 +52,8 @@ export const replicationRuleMessages = defineMessages('replicationRule', {
   fewerThanSetting: (count: number) =>
     `min-replicas-to-write is higher than the number of replicas that keep up, which is ${count}.`,
   bringReplicas: 'Bring back the replicas that are down or behind, or add one.',
+  excludeSuccessor:
+    'Check at the missing replicas themselves that none has taken over. If one has, this setting is what keeps writes from being lost.',
   lowerMinReplicas:
     'If writes cannot wait, and no other node has taken over from this one, lower the setting until the replicas are back. Writes then have fewer copies, and may be lost with this node.',
 

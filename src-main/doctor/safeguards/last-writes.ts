@@ -45,6 +45,12 @@ export function beforeSentinelRepair(shards: readonly Shard[]): RemedyStep[] {
     : [{ text: doctorMessages.mayReplaceRunning(nodeList(doubted)), needsDecision: true }]
 }
 
+/** On the minority side of a partition, the refusal of writes is all that keeps them from being lost. */
+export function beforeReopening(shards: readonly Shard[]): RemedyStep[] {
+  const unheard = shards.flatMap(({ replicas }) => replicas).filter(({ server }) => !server?.info)
+  return unheard.length === 0 ? [] : [{ text: doctorMessages.mayBeReplaced(nodeList(unheard)), needsDecision: true }]
+}
+
 /** For the failovers that a remedy asks for only in words. A cluster pauses writes during a planned one. */
 export function failoverCautions(kind: DeploymentKind, severity: Severity): Message[] {
   if (kind !== 'cluster') return [doctorMessages.stopWritesForFailover]

@@ -14,7 +14,13 @@ import { backupStep, isFullyLinked } from './backup.ts'
 import { decisionSteps } from './decision.ts'
 import { electableIn, hasUnlistedCandidates } from './electable.ts'
 import type { FileHazards } from './file-hazards.ts'
-import { beforeForcedCommand, beforeSentinelRepair, failoverCautions, keepingLastWrites } from './last-writes.ts'
+import {
+  beforeForcedCommand,
+  beforeReopening,
+  beforeSentinelRepair,
+  failoverCautions,
+  keepingLastWrites,
+} from './last-writes.ts'
 import { cannotSave, maySyncSoon, pauseSync, resumeSync } from './pause-sync.ts'
 import { Copies } from './possible-loss.ts'
 import {
@@ -190,6 +196,8 @@ export class Safeguards {
     if (mayElectUnseen || (isBlind && changes.some(forcesFailover)))
       steps.push({ text: doctorMessages.copiesUnseen, needsDecision: true })
     if (this.#deployment.kind === 'sentinel' && promoted.length === 0) steps.push(...beforeSentinelRepair(shards))
+    if (this.#deployment.kind === 'sentinel' && effects.problem.mark === 'refuses-writes')
+      steps.push(...beforeReopening(shards))
     // Commands after a decision are held, and the saves of the other shards must not be.
     return steps.sort((a, b) => Number(a.needsDecision ?? false) - Number(b.needsDecision ?? false))
   }

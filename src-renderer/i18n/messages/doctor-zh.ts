@@ -16,6 +16,8 @@ export const doctorZh: Translations['doctor'] = {
   stillTakesWrites: (primary) => `${primary} 仍在运行，提升副本会丢弃它此前接受的所有写入。因此请逐条执行后面的命令。`,
   checkStillDown:
     '在执行下一步之前，确认主节点仍处于下线状态。如果它已恢复，请跳过故障转移，否则会丢失它此后确认的写入。',
+  mayBeReplaced: (replicas) =>
+    `诊断未收到 ${replicas} 的应答。如果网络已分区，另一侧的哨兵可能已提升某个副本，原主节点此后接受的所有写入都会丢失。请先从另一侧确认。`,
   refuseWrites: (primary) =>
     `让 ${primary} 拒绝写入。在 Redis 7.0 之前这不能阻止脚本，因此请停止发送脚本的客户端。如果它此时有键，请再执行一次 BGSAVE，等待成功后复制新文件。`,
   allowWrites: (primary) =>

@@ -2,6 +2,10 @@ import type { Translations } from '../../../src-main/contract/messages.ts'
 
 export const membershipRuleZh: Translations['membershipRule'] = {
   moved: (nodes) => `${nodes} 的地址已改变，其他节点不知道新地址。`,
+  sharedEndpoint: (addresses) => `多个节点把地址 ${addresses} 告知客户端，而那里只有其中一个节点应答。`,
+  sharedEndpointImpact: '发往其他节点的请求会被循环重定向。这些节点未经检查。',
+  sharedEndpointCause: '很可能配置是复制来的，或者节点宣告了负载均衡器的地址。',
+  announceOwnEndpoint: '为每个节点分别设置以 cluster-announce 开头的配置，例如主机名和端口。然后重新诊断。',
   probablyMoved: (nodes) => `${nodes} 重启后没有收到任何其他节点的回应，很可能是所有地址都变了。`,
   movedImpact: '客户端会收到 CLUSTERDOWN，或被重定向到无效的地址。',
   movedCause: '节点在 nodes.conf 中按 IP 记录彼此。多个节点同时更换地址（例如 Pod 重启）时，它们无法互相通知。',

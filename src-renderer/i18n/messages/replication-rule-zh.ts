@@ -45,6 +45,7 @@ export const replicationRuleZh: Translations['replicationRule'] = {
   noReplicasError: '写入以 NOREPLICAS 失败。读取不受影响。',
   fewerThanSetting: (count) => `min-replicas-to-write 大于能跟上的副本数（${count}）。`,
   bringReplicas: '恢复宕机或落后的副本，或增加副本。',
+  excludeSuccessor: '直接在缺失的副本上确认它们都没有接管。如果已有副本接管，正是这项设置在防止写入丢失。',
   lowerMinReplicas:
     '如果写入不能等待，且没有其他节点已接替此节点，可在副本恢复前调低该设置。此时写入的副本更少，可能随此节点一起丢失。',
 

@@ -17,7 +17,7 @@ import {
   untilInfo,
   untilLogsShow,
 } from './incident-cluster.ts'
-import { breakLink, foundAlsoInText } from './incident-servers.ts'
+import { breakLink, found, foundAlsoInText } from './incident-servers.ts'
 
 // A replica logs why it cannot take over only after five seconds, so only the full tier waits for that.
 describeKinds((kind) => {
@@ -82,6 +82,15 @@ describeKinds((kind) => {
       'later',
       expect.stringMatching(/^slave/),
     ])
+  })
+
+  it.skipIf(kind === 'redis-6.2')('finds a node that gives clients the port of another', async () => {
+    const [a, b, c] = (await startCluster(kind, { replicaCount: 0, timeoutMs: 15_000 })).nodes
+    await b.call('config', 'set', 'cluster-announce-bus-port', b.port + 10_000, 'cluster-announce-port', a.port)
+    await until('clients are sent in a circle', () =>
+      a.call('get', '{c}0').catch((error) => String(error).endsWith(`:${a.port}`)),
+    )
+    expect(await found('shared-endpoint', [a, c])).toMatchObject({ severity: 'error', nodes: [at(a)] })
   })
 
   it('warns that two primaries can elect nobody, which a crash confirms', async () => {

@@ -24,7 +24,7 @@ export const reshardRunning: Rule = {
   reference: {
     finds: `Slots or keys moved while the doctor watched, an atomic migration or a \`trib\` operation is running, or a client that is still connected moved keys of an open slot in the last ${MAX_IDLE_SECONDS} s.`,
     remedy:
-      'None. Open slots, uneven slots and differing views are not reported meanwhile, and most remedies for warnings wait.',
+      'None. Open slots, uneven slots, differing views and diverged replicas are not reported meanwhile in any shard, and most remedies for warnings wait.',
   },
   kinds: ['cluster'],
   needs: ['CLUSTER NODES', 'CLIENT LIST'],

@@ -9,6 +9,7 @@ import { loopbackAddress } from './loopback-address.ts'
 import { lostIdentity } from './lost-identity.ts'
 import { nodesConfLost } from './nodes-conf-lost.ts'
 import { oldPrimaryAddress } from './old-primary-address.ts'
+import { sharedEndpoint } from './shared-endpoint.ts'
 import { unknownEndpoint } from './unknown-endpoint.ts'
 import { wrongAnnouncedAddress } from './wrong-announced-address.ts'
 import { wrongPeerAddress } from './wrong-peer-address.ts'
@@ -22,6 +23,7 @@ export const MEMBERSHIP_RULES: readonly Rule[] = [
   wrongPeerAddress,
   loopbackAddress,
   unknownEndpoint,
+  sharedEndpoint,
   busBlocked,
   lostIdentity,
   nodesConfLost,

@@ -63,6 +63,7 @@ function restoreWrites(server: ServerSnapshot, goodCount: number, deployment: De
   return [
     ...beforeWrites(server, deployment),
     { text: replicationRuleMessages.bringReplicas, startsServer: true },
+    { text: replicationRuleMessages.excludeSuccessor, needsDecision: true, isFallback: true },
     {
       text: replicationRuleMessages.lowerMinReplicas,
       commands: configSet([server], SETTING, String(goodCount)),

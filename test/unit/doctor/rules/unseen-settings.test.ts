@@ -59,3 +59,35 @@ it('knows that Valkey 9.1 cannot send expiring hash fields to Valkey 8', () => {
   }
   expect([isFound(0), isFound(1)]).toEqual([false, true])
 })
+
+it.each([
+  [{}, true],
+  [{ modules: { vectorset: 1 } }, true],
+  [{ modules: { search: 1 } }, false],
+  [{ users: { default: 'on', app: 'on' } }, false],
+  [{ users: { default: 'on', app: 'on' }, config: { aclfile: 'users.acl' } }, true],
+])('rewrites the file of a server with %j: %s', (parts, isRewritten) => {
+  const info = { role: 'master', config_file: '/redis.conf', used_memory: 2e7, maxmemory: 2e7 }
+  const { remedy } = findingsOf(snapshot([server('db-a:1', { info, ...parts })])).find(
+    ({ rule }) => rule === 'memory-full',
+  )!
+  expect(remedy.flatMap(({ shell }) => shell).some((line) => line.includes('REWRITE'))).toBe(isRewritten)
+})
+
+it.each([
+  ['memory-full', { used_memory: 2e7, maxmemory: 2e7 }],
+  ['min-replicas', { min_slaves_good_slaves: 0 }],
+])('holds the remedy for %s at a primary whose replica may have taken over', (name, info) => {
+  const group = {
+    primary: fields({ name: 'm', ip: 'db-a', port: 1 }),
+    replicas: [fields({ ip: 'db-b', port: 1 })],
+    sentinels: [],
+  }
+  const servers = [
+    server('s:1', { groups: [group] }),
+    server('db-a:1', { info: { role: 'master', ...info } }),
+    server('db-b:1', { failure: { reason: 'timeout', text: '' } }),
+  ]
+  const { remedy } = findingsOf(snapshot(servers)).find(({ rule }) => rule === name)!
+  expect(remedy.flatMap(({ shell }) => shell)).toEqual([expect.stringMatching(/^# .* CONFIG SET/)])
+})
