@@ -19,6 +19,10 @@ import {
 } from './pod-stories.ts'
 
 describePods((story, kind) => {
+  // A primary of Redis 6.2 restarts with a new replication id, so fix cannot compare it with its replica.
+  const asksAfterRestart = kind === 'redis-6.2'
+  const accept = asksAfterRestart ? ['--accept-data-loss'] : []
+
   story('all come back at new IPs', async (pods, cluster) => {
     await restartAt(
       pods,
@@ -32,7 +36,10 @@ describePods((story, kind) => {
     expect(causes(fromOne)).toEqual(['addresses-changed'])
     for (const subcommand of ['INFO', 'NODES'])
       await expectCauseIn([await pods[0].call('CLUSTER', subcommand)], 'addresses-changed')
-    await applyRemedy(finding)
+    if (asksAfterRestart) {
+      await expect(applyRemedy(finding)).rejects.toThrow('run trib fix with --accept-data-loss')
+      expect(await trib('fix', pods[0], '--look-at', addresses(pods).join(), ...accept)).toMatchObject({ code: 0 })
+    } else await applyRemedy(finding)
     await untilHealthy(pods)
     expect(causes(await diagnoseLive(addresses(pods)))).toEqual([])
   })
@@ -186,7 +193,7 @@ describePods((story, kind) => {
     await pods[1].setBusBlocked(true)
     const [journals, lookAt] = [
       ['--journal-dir', pods[0].folder],
-      ['--look-at', addresses(pods).join()],
+      ['--look-at', addresses(pods).join(), ...accept],
     ]
     const first = startSlotscope(['trib', 'fix', '--yes', ...journals, ...lookAt, pods[0].address])
     await until(
@@ -197,7 +204,7 @@ describePods((story, kind) => {
     await pods[1].setBusBlocked(false)
     await restartAt([pods[1]], [cluster.newIp()])
     await pods[1].call('CONFIG', 'SET', 'cluster-announce-ip', pods[1].ip)
-    const { code, text } = await trib('fix', pods[0], '--look-at', addresses(pods).join())
+    const { code, text } = await trib('fix', pods[0], '--look-at', addresses(pods).join(), ...accept)
     expect([code, text]).toEqual([0, expect.stringContaining('automatic failover off')])
     await untilHealthy(pods)
   })
@@ -268,35 +275,37 @@ describePods((story, kind) => {
     )
     await untilListed(pods, /fail/, 3)
     expect(await pods[0].call('CLUSTER', 'BUMPEPOCH')).toContain('BUMPED')
-    expect(await trib('fix', pods[0], '--look-at', addresses(pods).join())).toEqual({
+    expect(await trib('fix', pods[0], '--look-at', addresses(pods).join(), ...accept)).toEqual({
       code: 0,
       text: expect.not.stringContaining('the same epoch'),
     })
     await untilHealthy(pods)
   })
 
-  story('a saved plan accepts no loss that it did not name', async (pods, cluster) => {
-    const [a, , primary, replica] = pods
-    const plan = join(a.folder, 'plan.json')
-    await restartAt(
-      pods,
-      pods.map(() => cluster.newIp()),
-    )
-    await untilListed(pods, /fail/, 3)
-    await trib('fix', a, '--look-at', addresses(pods).join(), '--accept-data-loss', '--dry-run', '--plan-out', plan)
-    await primary.kill('dump.rdb')
-    await primary.start()
-    const { code, stdout, stderr } = await slotscope([
-      'trib',
-      'fix',
-      '--yes',
-      '--journal-dir',
-      a.folder,
-      '--plan',
-      plan,
-      a.address,
-    ])
-    expect([code, stdout + stderr]).toEqual([1, expect.stringContaining('has writes that the primary has lost')])
-    expect(await replica.call('DBSIZE')).toBe(String(KEYS_PER_SHARD))
-  })
+  // There the plan would name the replica already.
+  if (!asksAfterRestart)
+    story('a saved plan accepts no loss that it did not name', async (pods, cluster) => {
+      const [a, , primary, replica] = pods
+      const plan = join(a.folder, 'plan.json')
+      await restartAt(
+        pods,
+        pods.map(() => cluster.newIp()),
+      )
+      await untilListed(pods, /fail/, 3)
+      await trib('fix', a, '--look-at', addresses(pods).join(), '--accept-data-loss', '--dry-run', '--plan-out', plan)
+      await primary.kill('dump.rdb')
+      await primary.start()
+      const { code, stdout, stderr } = await slotscope([
+        'trib',
+        'fix',
+        '--yes',
+        '--journal-dir',
+        a.folder,
+        '--plan',
+        plan,
+        a.address,
+      ])
+      expect([code, stdout + stderr]).toEqual([1, expect.stringContaining('has writes that the primary has lost')])
+      expect(await replica.call('DBSIZE')).toBe(String(KEYS_PER_SHARD))
+    })
 })
