@@ -116,6 +116,14 @@ export async function loadDespiteGossip(
   }
 }
 
+/** A replica's primary, even if the others list it as failed. Undefined if it does not answer under its id. @throws ConnectFailure */
+export async function loadPrimaryOf(replica: TribNode, access: NodeAccess): Promise<LoadedNode | undefined> {
+  const { myself, lines } = await replica.view()
+  const line = lines.find(({ nodeId }) => nodeId === myself.primaryId)
+  const loaded = line && (await loadDespiteGossip(line, replica.address, access))
+  return loaded !== undefined && 'node' in loaded ? loaded : undefined
+}
+
 function byAddress(a: NodeAddress, b: NodeAddress): number {
   if (a.host === b.host) return a.port - b.port
   return formatAddress(a) < formatAddress(b) ? -1 : 1

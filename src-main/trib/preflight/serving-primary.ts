@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { infoFields } from '../../client/replies/info.ts'
 import type { NodeAccess } from '../../client/target.ts'
-import { loadDespiteGossip } from '../cluster-view.ts'
+import { loadPrimaryOf } from '../cluster-view.ts'
 import { keyCountOf } from '../databases.ts'
 import { stepMessages } from '../messages/step.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -21,12 +21,9 @@ export async function refuseServingPrimary(replica: TribNode, access: NodeAccess
   if (name !== undefined) throw new TribRefusal('BAD_PLAN', [stepMessages.primaryServes(name, replica.name)])
 }
 
-/** The others may still list it as failed, so it is asked itself. */
 async function servingPrimaryOf(replica: TribNode, access: NodeAccess): Promise<string | undefined> {
-  const { myself, lines } = await replica.view()
-  const line = lines.find(({ nodeId }) => nodeId === myself.primaryId)
-  const primary = line && (await loadDespiteGossip(line, replica.address, access))
-  if (primary === undefined || !('node' in primary)) return undefined
+  const primary = await loadPrimaryOf(replica, access)
+  if (primary === undefined) return undefined
   const { node } = primary
   const isServing = await unlessGone(async () => {
     const state = infoFields(await node.send(['CLUSTER', 'INFO'])).get('cluster_state')

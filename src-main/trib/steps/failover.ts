@@ -1,5 +1,5 @@
 import { asciiUpper } from '../../shared/ascii.ts'
-import { loadDespiteGossip } from '../cluster-view.ts'
+import { loadPrimaryOf } from '../cluster-view.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { viewsOf } from '../operation/settle.ts'
 import { waitFor } from '../operation/wait-joined.ts'
@@ -11,7 +11,6 @@ import { TribRefusal } from '../refusal.ts'
 import { replicaHolding } from '../replica-link.ts'
 import { refuseLosingRivals, refuseLosingStrays } from '../safe-deletion.ts'
 import type { NodeView, TribNode } from '../trib-node.ts'
-import type { NodeAccess } from '../../client/target.ts'
 import type { Message } from '../../shared/message.ts'
 import { stepMessages } from '../messages/step.ts'
 import { shardMembers } from '../verify/holders.ts'
@@ -149,7 +148,7 @@ export async function refuseUnfitSuccessor(
 ): Promise<void> {
   const doubted =
     primary === undefined && (await replicaHolding(replica)) !== 'keys'
-      ? await connectToPrimaryOf(replica, access)
+      ? (await loadPrimaryOf(replica, access))?.node
       : undefined
   try {
     await refuseUnfitReplica(replica, primary ?? doubted, {
@@ -161,13 +160,6 @@ export async function refuseUnfitSuccessor(
   } finally {
     doubted?.close()
   }
-}
-
-async function connectToPrimaryOf(replica: TribNode, access: NodeAccess): Promise<TribNode | undefined> {
-  const { myself, lines } = await replica.view()
-  const line = lines.find(({ nodeId }) => nodeId === myself.primaryId)
-  const loaded = line === undefined ? undefined : await loadDespiteGossip(line, replica.address, access)
-  return loaded !== undefined && 'node' in loaded ? loaded.node : undefined
 }
 
 /**
