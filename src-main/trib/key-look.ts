@@ -39,13 +39,13 @@ function lookFor(type: Bytes, key: Bytes): Look | undefined {
  * Describes a key's value in one line: type, size, time to live, and how it begins.
  * @throws TribRefusal, ConnectFailure
  */
-export async function keyLook(node: TribNode, key: Bytes): Promise<string> {
+export async function keyLook(node: TribNode, key: Bytes, ifAbsent = 'gone meanwhile'): Promise<string> {
   const [type, ttl] = await askAll(node, [
     ['TYPE', key],
     ['PTTL', key],
   ])
   const word = replyBytes(type) ?? ''
-  if (word === 'none') return 'gone meanwhile'
+  if (word === 'none') return ifAbsent
   const look = lookFor(word, key)
   const ttlMs = Number(replyBytes(ttl))
   const life = ttlMs < 0 ? 'lives for ever' : `${durationText(ttlMs)} to live`

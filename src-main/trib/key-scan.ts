@@ -17,14 +17,20 @@ const RECENT_KEYS = 200_000
 export async function* scanKeys(node: TribNode): AsyncGenerator<readonly Bytes[]> {
   const before = await census(node)
   let namedCount = 0
-  const refuse = (reply: RespValue): never => {
-    throw commandFailed(node, 'SCAN', reply)
-  }
-  for await (const { keys } of scanNode((args) => node.send(args, LONG_TIMEOUT_MS), { count: SCAN_KEYS }, refuse)) {
+  for await (const keys of listedKeys(node)) {
     namedCount += keys.length
     yield keys
   }
   refuseHidden(node, namedCount, before, await census(node))
+}
+
+/** The same without the check of their number, which fails at a replica that still counts expired keys. */
+export async function* listedKeys(node: TribNode): AsyncGenerator<readonly Bytes[]> {
+  const refuse = (reply: RespValue): never => {
+    throw commandFailed(node, 'SCAN', reply)
+  }
+  for await (const { keys } of scanNode((args) => node.send(args, LONG_TIMEOUT_MS), { count: SCAN_KEYS }, refuse))
+    yield keys
 }
 
 /** SCAN names keys again when a table shrinks, and only those near its cursor. So it is enough to remember the last ones. */

@@ -5,7 +5,7 @@ import { LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** The two nodes are asked at different moments, and MIGRATE sends a time that is older when it arrives. */
-const SLACK_MS = 2000
+export const EXPIRY_SLACK_MS = 2000
 
 /**
  * The keys that both have, and that live longer at the first, as it shows them. Equal values don't show that a client has renewed a key.
@@ -17,7 +17,7 @@ export async function longerLivedKeys(node: TribNode, other: TribNode, keys: rea
     (one, i): one is SampledKey =>
       one !== undefined &&
       one.type !== 'none' &&
-      (one.endsAtMs ?? Infinity) > (theirs[i]?.endsAtMs ?? Infinity) + SLACK_MS,
+      (one.endsAtMs ?? Infinity) > (theirs[i]?.endsAtMs ?? Infinity) + EXPIRY_SLACK_MS,
   )
 }
 

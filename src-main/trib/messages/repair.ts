@@ -134,6 +134,17 @@ export const repairMessages = defineMessages('repair', {
     'The nodes were not joined. If that data is safe elsewhere or not needed, run trib fix with --accept-data-loss.',
   copiesNotCompared: (primary: string, keyCount: number, node: string, copyCount: number) =>
     `${node} (${copyCount} keys) will copy ${primary} (${keyCount} keys), and their offsets do not show which has the later writes. If in doubt, copy its data files first.`,
+  willCompare: (replica: string, primary: string) =>
+    `Offsets do not show whether ${primary} has all writes of ${replica}, so their data is compared first. Meanwhile both answer reads, also from clients (cluster-allow-reads-when-down).`,
+  comparing: (replica: string, primary: string) => `Comparing all keys of ${replica} and ${primary}...`,
+  copiesEqual: (replica: string, primary: string) =>
+    `${replica} and ${primary} have the same keys, values and functions.`,
+  keyDiffers: (key: string, database: number, replica: string, own: string, primary: string, theirs: string) =>
+    `    The first key that differs is ${key} in database ${database}.\n      ${replica}: ${own}\n      ${primary}: ${theirs}`,
+  libraryDiffers: (name: string) => `    The function library ${name} differs.`,
+  cannotCompare: (reason: string) => `    Their data could not be compared: ${reason}`,
+  functionsNotListed: 'This user may not run FUNCTION LIST.',
+  keysNotAllowed: (node: string) => `This user may not read all keys of ${node}.`,
   primaryNotFound: (replica: string, keyCount: number) =>
     `The primary of ${replica} was not found. Once the others meet, this replica may take over with its ${keyCount} keys, and the primary would drop its own.`,
   successorNotFound: (nodeId: string, former: string) =>

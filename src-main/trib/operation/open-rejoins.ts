@@ -8,17 +8,21 @@ export interface OpenRejoin {
   readonly operationId: string
   /** The members at which it has left failover off. A restart resets that. */
   readonly barredIds: readonly string[]
+  /** The members at which it may have left reads allowed while the cluster is down. */
+  readonly comparedIds: readonly string[]
   readonly unfoundIds: readonly string[]
 }
 
 export function openRejoins(members: readonly LoadedNode[], place: JournalPlace): OpenRejoin[] {
   const unfinished = listAllJournals(place).filter(({ outcome }) => outcome === undefined)
   return unfinished.flatMap(({ header: { operationId, plan } }) => {
-    const ids = plan.steps.flatMap((step) => (step.do === 'rejoin' ? (step.electableIds ?? []) : []))
+    const step = plan.steps.find((each) => each.do === 'rejoin')
+    const ids = step?.electableIds ?? []
+    const comparedIds = members.map(({ myself }) => myself.nodeId).filter((id) => step?.comparedIds?.includes(id))
     const own = members.map(({ myself }) => myself).filter(({ nodeId }) => ids.includes(nodeId))
     const barredIds = own.filter(({ flags }) => flags.has('nofailover')).map(({ nodeId }) => nodeId)
     const unfoundIds = ids.filter((id) => !own.some(({ nodeId }) => nodeId === id))
-    return own.length === 0 ? [] : [{ operationId, barredIds, unfoundIds }]
+    return own.length + comparedIds.length === 0 ? [] : [{ operationId, barredIds, comparedIds, unfoundIds }]
   })
 }
 

@@ -125,6 +125,8 @@ export interface RejoinStep {
   readonly nodeIds: readonly string[]
   /** These have `cluster-replica-no-failover no`. It is `yes` during the step. */
   readonly electableIds?: readonly string[]
+  /** These have `cluster-allow-reads-when-down no`. It is `yes` while their keys are compared. */
+  readonly comparedIds?: readonly string[]
   /** The nodes whose data the user has given up. A loss that arises after the plan is still refused. */
   readonly acceptedLossIds?: readonly string[]
 }

@@ -18,15 +18,18 @@ import type { TribNode } from '../trib-node.ts'
  */
 export async function refuseForbiddenKeys(source: TribNode, target: TribNode, slots: readonly number[]): Promise<void> {
   const limited: TribNode[] = []
-  for (const node of [source, target])
-    if ((await firstForbidden(node, [`slotscope:probe:${randomBytes(8).toString('hex')}`])) !== undefined)
-      limited.push(node)
+  for (const node of [source, target]) if (await hasKeyPatterns(node)) limited.push(node)
   if (limited.length === 0) return
   for (const database of await inEachDatabase(source)) {
     const counts = await countSelected(database, slots)
     for (const [i, slot] of slots.entries())
       if (counts[i]! > 0) await refuseForbidden(limited, (await keysInSlots(database, [slot], [counts[i]!])).flat())
   }
+}
+
+/** Whether this user may read only some keys. @throws ConnectFailure */
+export async function hasKeyPatterns(node: TribNode): Promise<boolean> {
+  return (await firstForbidden(node, [`slotscope:probe:${randomBytes(8).toString('hex')}`])) !== undefined
 }
 
 /**

@@ -22,6 +22,8 @@ export interface Risk {
   readonly text: Message
   /** How to keep the data. Empty if nothing shows a loss, although nothing rules one out. */
   readonly advice: readonly Message[]
+  /** There is no loss if these two have equal data, which the step checks. */
+  readonly comparable?: readonly [replica: Holder, primary: Holder] | undefined
 }
 
 /**
@@ -44,12 +46,16 @@ export async function refuseLossyRejoin(
     ...primaries.flatMap((primary) => disputedSlots(primary, primaries)),
     ...primaries.flatMap((primary) => [...droppedCopies(primary, holders), ...unfoundReplicas(primary, holders)]),
   ]
-  const losses = risks.filter(
-    ({ nodeId, advice }) => advice.length > 0 && acceptedIds !== 'all' && !acceptedIds.includes(nodeId),
-  )
-  if (losses.length === 0) return risks
+  const isAccepted = ({ nodeId }: Risk): boolean => acceptedIds === 'all' || acceptedIds.includes(nodeId)
+  const losses = risks.filter((risk) => risk.advice.length > 0 && !isAccepted(risk))
+  // The refusal names the comparable ones too, since --accept-data-loss would give them up as well.
+  if (losses.some(({ comparable }) => !comparable)) throw lossRefusal(losses)
+  return risks.map((risk) => (isAccepted(risk) ? { ...risk, comparable: undefined } : risk))
+}
+
+export function lossRefusal(losses: readonly Risk[]): TribRefusal {
   const lines = losses.flatMap(({ text, advice }) => [text, ...advice])
-  throw new TribRefusal('NOT_SYNCED', [...lines, repairMessages.acceptLoss])
+  return new TribRefusal('NOT_SYNCED', [...lines, repairMessages.acceptLoss])
 }
 
 /** @throws TribRefusal NOT_SYNCED */
@@ -117,11 +123,12 @@ function droppedCopies(primary: Holder, holders: readonly Holder[]): Risk[] {
     const isUnknown = syncLoss(follower, primary) === 'unknown'
     const describe = isUnknown ? repairMessages.copiesNotCompared : repairMessages.wouldDropKeys
     const isLatest = follower === best && hasAllWrites(follower, primary) && !isUnknown && !follower.hasOtherKeys
+    const isDirect = myself.primaryId === primary.myself.nodeId
     // A second takeover in a shard could end with equal epochs.
     const canTakeOver =
       !follower.hasOtherKeys &&
       primary.myself.slotRanges.length > 0 &&
-      myself.primaryId === primary.myself.nodeId &&
+      isDirect &&
       otherClaims(primary, holders).length === 0 &&
       !hasMissedReshard(follower.lines, primary.myself.nodeId, primary.myself.slotRanges)
     const wasReplaced = myself.role === 'primary' && BigInt(myself.configEpoch) < BigInt(primary.myself.configEpoch)
@@ -136,14 +143,10 @@ function droppedCopies(primary: Holder, holders: readonly Holder[]): Risk[] {
     return {
       nodeId: myself.nodeId,
       text: describe(primary.node.name, primary.keyCount, node.name, keyCount),
-      advice: isUnknown && hasReplayedAof(primary, follower) ? [] : advice,
+      advice,
+      comparable: isUnknown && isDirect && !follower.hasOtherKeys ? [follower, primary] : undefined,
     }
   })
-}
-
-/** An append-only file keeps no offset, but a primary writes to it before it writes to its replicas. */
-function hasReplayedAof(primary: Holder, { myself, keyCount }: Holder): boolean {
-  return myself.role === 'replica' && primary.info.get('aof_enabled') === '1' && primary.keyCount === keyCount
 }
 
 /** The lines of all views that give its slots to another node, found or not. */

@@ -12,6 +12,7 @@ import type { RejoinStep } from '../plan/step.ts'
 import { refuseLossyRejoin } from '../preflight/rejoin.ts'
 import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import type { TribNode } from '../trib-node.ts'
+import { refuseReadsAgain, refuseUnequalCopies } from './compare-copies.ts'
 import { allowElections, barElections, isBarred, primaryAmong, suspectedPrimary, watchFailovers } from './elections.ts'
 
 interface Meeting {
@@ -30,9 +31,10 @@ const POLL_MS = 100
  * are barred until those flags are gone, also if the step stops before that.
  */
 export const rejoin: StepSpec<RejoinStep> = {
-  async perform({ nodeIds, electableIds = [], acceptedLossIds }, context) {
+  async perform({ nodeIds, electableIds = [], comparedIds = [], acceptedLossIds }, context) {
     const members = await locateMembers(context)
-    await refuseLossyRejoin(members, acceptedLossIds)
+    const risks = await refuseLossyRejoin(members, acceptedLossIds)
+    await refuseUnequalCopies(risks, await context.nodes.all(comparedIds), context)
     const checkFailovers = await watchFailovers(members, context)
     const electable = await context.nodes.all(electableIds)
     try {
@@ -46,7 +48,8 @@ export const rejoin: StepSpec<RejoinStep> = {
     await checkFailovers()
   },
   // The old addresses lead nowhere, so the new ones stay.
-  async undo({ electableIds = [] }, context) {
+  async undo({ electableIds = [], comparedIds = [] }, context) {
+    await refuseReadsAgain(await context.nodes.all(comparedIds))
     const electable = await context.nodes.all(electableIds)
     if (!(await Promise.all(electable.map(isBarred))).includes(true)) return
     const members = await locateMembers(context)

@@ -7,7 +7,8 @@ import type { TribListener } from '../event.ts'
 import { withFoundNodes, type FoundNode, type SearchRequest } from '../join/node-search.ts'
 import { repairMessages } from '../messages/repair.ts'
 import { endRejoin, openRejoins } from '../operation/open-rejoins.ts'
-import { refuseLoading, refuseLossyRejoin } from '../preflight/rejoin.ts'
+import { refuseLoading, refuseLossyRejoin, type Risk } from '../preflight/rejoin.ts'
+import { idsRefusingReads } from '../steps/compare-copies.ts'
 import { electableIds } from '../steps/elections.ts'
 import { primaryAtOldAddress, rejoinCommand } from '../steps/rejoin.ts'
 
@@ -60,7 +61,7 @@ export function rejoinMovedNodes(request: RejoinRequest): Promise<Rejoined> {
   return withFoundNodes(request, async ({ members, unused, loading }) => {
     for (const text of unused) request.onEvent({ kind: 'warning', text })
     const open = openRejoins(members, request)
-    for (const { operationId } of open)
+    for (const { operationId } of open.filter(({ barredIds }) => barredIds.length > 0))
       request.onEvent({ kind: 'warning', text: repairMessages.rejoinUnfinished(operationId) })
     const changes = movedNodes(members)
     const advice = adviceOnUnfound(members, changes.length > 0)
@@ -70,7 +71,8 @@ export function rejoinMovedNodes(request: RejoinRequest): Promise<Rejoined> {
     const moved = changes.map(({ found }) => found)
     const loaded = [...new Map([...members, ...moved].map((one) => [one.myself.nodeId, one])).values()]
     const risks = await refuseLossyRejoin(loaded, request.acceptsLoss ? 'all' : [])
-    for (const { text } of risks) request.onEvent({ kind: 'warning', text })
+    for (const risk of risks) request.onEvent({ kind: 'warning', text: warningOf(risk) })
+    const comparedIds = [...new Set([...(await idsRefusingReads(risks)), ...open.flatMap((each) => each.comparedIds)])]
     const electable = await electableIds(
       loaded,
       open.flatMap(({ barredIds }) => barredIds),
@@ -86,7 +88,10 @@ export function rejoinMovedNodes(request: RejoinRequest): Promise<Rejoined> {
             do: 'rejoin',
             nodeIds: (isHalfDone ? loaded : moved).map(({ myself }) => myself.nodeId),
             electableIds: electable,
-            acceptedLossIds: risks.filter((risk) => risk.advice.length > 0).map(({ nodeId }) => nodeId),
+            comparedIds,
+            acceptedLossIds: risks
+              .filter((risk) => risk.advice.length > 0 && !risk.comparable)
+              .map(({ nodeId }) => nodeId),
           },
         ],
         question: "Join these nodes again? (type 'yes' to accept): ",
@@ -101,6 +106,10 @@ export function rejoinMovedNodes(request: RejoinRequest): Promise<Rejoined> {
     request.onEvent({ kind: 'ok', text: 'These nodes are reached at their new addresses.' })
     return { outcome, advice }
   })
+}
+
+function warningOf({ text, comparable }: Risk): Message {
+  return comparable ? repairMessages.willCompare(comparable[0].node.name, comparable[1].node.name) : text
 }
 
 /** Gossip can join the nodes by itself, but then does not redirect their replication. */

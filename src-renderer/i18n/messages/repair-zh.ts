@@ -97,6 +97,16 @@ export const repairZh: Translations['repair'] = {
   acceptLoss: '节点没有重新互联。如果这些数据已另有保存或不再需要，请运行 trib fix 并加上 --accept-data-loss。',
   copiesNotCompared: (primary, keyCount, node, copyCount) =>
     `${node}（${copyCount} 个键）将复制 ${primary}（${keyCount} 个键），而偏移量无法表明哪一方的写入更新。如有疑问，请先复制它的数据文件。`,
+  willCompare: (replica, primary) =>
+    `偏移量无法表明 ${primary} 是否拥有 ${replica} 的全部写入，因此会先比较两者的数据。比较期间两者都会响应读请求，包括来自客户端的请求（cluster-allow-reads-when-down）。`,
+  comparing: (replica, primary) => `正在比较 ${replica} 和 ${primary} 的所有键…`,
+  copiesEqual: (replica, primary) => `${replica} 和 ${primary} 的键、值和函数都相同。`,
+  keyDiffers: (key, database, replica, own, primary, theirs) =>
+    `    第一个不同的键是数据库 ${database} 中的 ${key}。\n      ${replica}：${own}\n      ${primary}：${theirs}`,
+  libraryDiffers: (name) => `    函数库 ${name} 不同。`,
+  cannotCompare: (reason) => `    无法比较两者的数据：${reason}`,
+  functionsNotListed: '此用户无权执行 FUNCTION LIST。',
+  keysNotAllowed: (node) => `此用户无权读取 ${node} 的所有键。`,
   primaryNotFound: (replica, keyCount) =>
     `没有找到 ${replica} 的主节点。其他节点互联后，该副本可能以它的 ${keyCount} 个键接管，主节点则会丢弃自己的键。`,
   successorNotFound: (nodeId, former) =>

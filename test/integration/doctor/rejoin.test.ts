@@ -19,10 +19,6 @@ import {
 } from './pod-stories.ts'
 
 describePods((story, kind) => {
-  // A primary of Redis 6.2 restarts with a new replication id, so fix cannot compare it with its replica.
-  const asksAfterRestart = kind === 'redis-6.2'
-  const accept = asksAfterRestart ? ['--accept-data-loss'] : []
-
   story('all come back at new IPs', async (pods, cluster) => {
     await restartAt(
       pods,
@@ -36,10 +32,7 @@ describePods((story, kind) => {
     expect(causes(fromOne)).toEqual(['addresses-changed'])
     for (const subcommand of ['INFO', 'NODES'])
       await expectCauseIn([await pods[0].call('CLUSTER', subcommand)], 'addresses-changed')
-    if (asksAfterRestart) {
-      await expect(applyRemedy(finding)).rejects.toThrow('run trib fix with --accept-data-loss')
-      expect(await trib('fix', pods[0], '--look-at', addresses(pods).join(), ...accept)).toMatchObject({ code: 0 })
-    } else await applyRemedy(finding)
+    await applyRemedy(finding)
     await untilHealthy(pods)
     expect(causes(await diagnoseLive(addresses(pods)))).toEqual([])
   })
@@ -128,9 +121,7 @@ describePods((story, kind) => {
       await pods[2].kill()
       copyFileSync(join(pods[3].folder, 'dump.rdb'), join(pods[2].folder, 'dump.rdb'))
       await pods[2].start()
-      // Nothing proves that the two copies are equal now.
-      await expect(applyRemedy({ remedy: finding.remedy.slice(-1) })).rejects.toThrow('--accept-data-loss')
-      expect((await trib('fix', pods[0], '--look-at', addresses(pods).join(), '--accept-data-loss')).code).toBe(0)
+      await applyRemedy({ remedy: finding.remedy.slice(-1) })
     } else await applyRemedy(finding)
     await untilHealthy(pods)
   })
@@ -193,7 +184,7 @@ describePods((story, kind) => {
     await pods[1].setBusBlocked(true)
     const [journals, lookAt] = [
       ['--journal-dir', pods[0].folder],
-      ['--look-at', addresses(pods).join(), ...accept],
+      ['--look-at', addresses(pods).join()],
     ]
     const first = startSlotscope(['trib', 'fix', '--yes', ...journals, ...lookAt, pods[0].address])
     await until(
@@ -204,7 +195,7 @@ describePods((story, kind) => {
     await pods[1].setBusBlocked(false)
     await restartAt([pods[1]], [cluster.newIp()])
     await pods[1].call('CONFIG', 'SET', 'cluster-announce-ip', pods[1].ip)
-    const { code, text } = await trib('fix', pods[0], '--look-at', addresses(pods).join(), ...accept)
+    const { code, text } = await trib('fix', pods[0], '--look-at', addresses(pods).join())
     expect([code, text]).toEqual([0, expect.stringContaining('automatic failover off')])
     await untilHealthy(pods)
   })
@@ -275,15 +266,15 @@ describePods((story, kind) => {
     )
     await untilListed(pods, /fail/, 3)
     expect(await pods[0].call('CLUSTER', 'BUMPEPOCH')).toContain('BUMPED')
-    expect(await trib('fix', pods[0], '--look-at', addresses(pods).join(), ...accept)).toEqual({
+    expect(await trib('fix', pods[0], '--look-at', addresses(pods).join())).toEqual({
       code: 0,
       text: expect.not.stringContaining('the same epoch'),
     })
     await untilHealthy(pods)
   })
 
-  // There the plan would name the replica already.
-  if (!asksAfterRestart)
+  // On Redis 6.2 the plan would name the replica already.
+  if (kind !== 'redis-6.2')
     story('a saved plan accepts no loss that it did not name', async (pods, cluster) => {
       const [a, , primary, replica] = pods
       const plan = join(a.folder, 'plan.json')
