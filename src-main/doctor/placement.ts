@@ -14,11 +14,12 @@ import { differsByIp, monitoredNames } from './rules/sentinel/helpers/rows.ts'
 import type { Fields, MonitoredGroup, ServerSnapshot } from './snapshot.ts'
 
 export type PlacedServer = Placed & NamedNode
+export type PlacedSentinel = PlacedServer & { readonly quorum: number }
 export type PlacedMember = PlacedNode & Member
 
 export interface WatchedShard extends PlacedShard<PlacedMember> {
   /** Undefined unless sentinels monitor it. */
-  readonly watch: { readonly sentinels: readonly PlacedServer[]; readonly quorum: number } | undefined
+  readonly watch: { readonly sentinels: readonly PlacedSentinel[] } | undefined
 }
 
 /** Where the nodes of a deployment run. */
@@ -151,9 +152,13 @@ function isAbout(row: Fields, { address, server }: Member): boolean {
 }
 
 /** Sentinels ask each other about a primary by its address. One that does not monitor it there gives no vote. */
-function votesOn({ primary }: MonitoredGroup, sentinel: ServerSnapshot): boolean {
-  const own = sentinel.groups?.find((group) => group.primary.get('name') === primary.get('name'))
-  return own ? !differsByIp(own.primary, primary) : monitoredNames(sentinel) === undefined
+function votesOn(group: MonitoredGroup, sentinel: ServerSnapshot): boolean {
+  const own = sameGroupAt(sentinel, group)
+  return own ? !differsByIp(own.primary, group.primary) : monitoredNames(sentinel) === undefined
+}
+
+function sameGroupAt(sentinel: ServerSnapshot | undefined, { primary }: MonitoredGroup): MonitoredGroup | undefined {
+  return sentinel?.groups?.find((group) => group.primary.get('name') === primary.get('name'))
 }
 
 /** By the sentinel that lists most others. Merging the lists would count twice one that is known by two addresses. */
@@ -164,18 +169,18 @@ function watchOf(primary: Member, { sentinels }: Deployment, locate: Locate): Wa
     .sort((a, b) => b.group.sentinels.length - a.group.sentinels.length)
   if (fullest === undefined) return undefined
   const { server, group } = fullest
-  const placed = (address: string, isDown: boolean): PlacedServer => {
+  const placed = (address: string, isDown: boolean): PlacedSentinel => {
     const asked = sentinels.find((one) => one.address === address)
     return {
       id: address,
       address,
+      quorum: numberAt((sameGroupAt(asked, group) ?? group).primary, 'quorum') ?? 0,
       isDown: isDown || (asked !== undefined && !votesOn(group, asked)),
       ...locate({ id: address, address }, asked),
     }
   }
   const unlistedCount = (numberAt(group.primary, 'num-other-sentinels') ?? 0) - group.sentinels.length
   return {
-    quorum: numberAt(group.primary, 'quorum') ?? 0,
     sentinels: [
       placed(server.address, false),
       ...group.sentinels.map((row) => placed(addressIn(row), row.get('flags')?.includes('s_down') === true)),

@@ -1,13 +1,18 @@
 import { isIP } from 'node:net'
-import type { Message } from '../shared/message.ts'
+import { joinMessages, type Message } from '../shared/message.ts'
 import { countSlots, uncoveredRanges } from '../shared/slots.ts'
 import { nodesOf } from '../trib/plan/placement/layout.ts'
 import type { Deployment } from './deployment.ts'
+import type { Finding } from './finding.ts'
 import { placementMessages } from './messages/placement.ts'
 import type { PlacedServer, Placement } from './placement.ts'
 import { isUnanswered, peerListings } from './rules/membership/helpers/bus.ts'
+import type { DomainFailure } from './what-if-data.ts'
 
 export const FULL_COVERAGE = 'cluster-require-full-coverage'
+
+/** They are about the placement itself, or about restarts. */
+const NO_DOUBT = new Set(['failure-domain', 'restarts-empty'])
 
 export function coverageSetting({ servers }: Deployment): string | undefined {
   return servers.map(({ config }) => config?.get(FULL_COVERAGE)).find((value) => value !== undefined)
@@ -32,6 +37,27 @@ export function assumptions(deployment: Deployment, { nodes, shards }: Placement
     ownerless > 0 && deployment.source === 'text' && placementMessages.partialView(ownerless),
     isCluster && coverageSetting(deployment) === undefined && placementMessages.assumedFullCoverage,
   ].filter((note) => note !== false)
+}
+
+/** The model counts only votes and copies. So a predicted failover names whatever else is wrong with the nodes that it needs. */
+export function withDoubts(
+  { shards }: Placement,
+  findings: readonly Finding[],
+): (failure: DomainFailure) => DomainFailure {
+  const faults = findings
+    .filter(({ rule, severity }) => severity !== 'info' && !NO_DOUBT.has(rule))
+    .flatMap(({ rule, nodes }) => nodes.map((node) => ({ rule, node })))
+  const faultsAt = Map.groupBy(faults, ({ node }) => node)
+  const neededBy = new Map(
+    shards.map(({ primary, replicas, watch }) => [primary.address, [...replicas, ...(watch?.sentinels ?? [])]]),
+  )
+  return (failure) => {
+    const needed = failure.replacedPrimaries.flatMap((primary) => neededBy.get(primary) ?? [])
+    const left = needed.filter(({ address }) => faultsAt.has(address) && !failure.nodes.includes(address))
+    const rules = new Set(left.flatMap(({ address }) => faultsAt.get(address)!.map(({ rule }) => rule)))
+    if (rules.size === 0) return failure
+    return { ...failure, summary: joinMessages([failure.summary, placementMessages.mayGoWorse([...rules].join(', '))]) }
+  }
 }
 
 function mixesNamesAndIps({ hosts }: Deployment, nodes: readonly PlacedServer[]): boolean {

@@ -3,12 +3,13 @@ import { countSlots, uncoveredRanges } from '../shared/slots.ts'
 import { byDomain, domainsOf, survives, type FailureDomain } from '../trib/plan/placement/layout.ts'
 import { areEnough, lastCopiesIn, majorityOf, primaryWithout, votesWithout } from '../trib/plan/placement/outage.ts'
 import type { Deployment } from './deployment.ts'
+import type { Finding } from './finding.ts'
 import type { Member } from './member.ts'
 import { placementMessages } from './messages/placement.ts'
 import { placementOf, unsyncedWinners, type Placement, type WatchedShard } from './placement.ts'
 import { keyCountOf } from './rules/cluster/helpers/members.ts'
 import { nodeList } from './rules/server/helpers/node-list.ts'
-import { assumptions, coverageSetting, FULL_COVERAGE } from './what-if-assumptions.ts'
+import { assumptions, coverageSetting, FULL_COVERAGE, withDoubts } from './what-if-assumptions.ts'
 import type { DomainFailure, LostData, WhatIf } from './what-if-data.ts'
 
 /** Its failure leaves things as they are. */
@@ -23,11 +24,11 @@ interface Effect extends Pick<DomainFailure, 'outage' | 'downSlots' | 'votes' | 
 type EffectOf = (domain: FailureDomain, hit: readonly WatchedShard[]) => Effect
 
 /** For each host and zone, what happens if it fails. */
-export function whatIf(deployment: Deployment): WhatIf {
+export function whatIf(deployment: Deployment, findings: readonly Finding[] = []): WhatIf {
   const placement = placementOf(deployment)
   if (placement.shards.length === 0) return { failures: [], notes: [] }
   const failureOf = failureOfDomain(deployment, placement)
-  const failures = domainsOf(placement.nodes).map(failureOf)
+  const failures = domainsOf(placement.nodes).map(failureOf).map(withDoubts(placement, findings))
   const isDown = deployment.kind === 'cluster' && failureOf(UNUSED_HOST).outage === 'total'
   return {
     failures: isDown ? failures.map(duringOutage) : failures,
@@ -113,8 +114,7 @@ function clusterEffects(deployment: Deployment, shards: readonly WatchedShard[])
 
 function replicationEffects(shards: readonly WatchedShard[]): EffectOf {
   return (domain, hit) => {
-    const votesOf = ({ watch }: WatchedShard): Effect['votes'] =>
-      watch && votesWithout(domain, watch.sentinels, watch.quorum)
+    const votesOf = ({ watch }: WatchedShard): Effect['votes'] => watch && votesWithout(domain, watch.sentinels)
     const replaced = hit.filter((shard) => {
       const own = votesOf(shard)
       return own !== undefined && areEnough(own) && primaryWithout(domain, shard) !== undefined

@@ -9,7 +9,7 @@ import type {
 } from '../contract/evidence.ts'
 import { anonymize } from '../doctor/anonymize.ts'
 import { type Deployment, deploymentOf } from '../doctor/deployment.ts'
-import { diagnose } from '../doctor/diagnose.ts'
+import { allFindings, diagnose } from '../doctor/diagnose.ts'
 import { evidenceText } from '../doctor/evidence-file.ts'
 import { timelineOf } from '../doctor/logs/timeline.ts'
 import { placementOf } from '../doctor/placement.ts'
@@ -115,17 +115,18 @@ function textReport({ snapshot, read }: Text, places: NamedPlaces): EvidenceRepo
   const deployment = deploymentOf(withPlaces(snapshot, places))
   const topology = topologyOf(deployment)
   const addresses = Object.fromEntries([...deployment.members].map(([id, { address }]) => [id, address]))
+  const diagnosis = diagnose(deployment)
   return {
     read,
     diagnosis: {
-      ...diagnose(deployment),
+      ...diagnosis,
       addresses,
       checkedAtMs: snapshot.source === 'live' ? (snapshot.takenAtMs ?? 0) : 0,
     },
     topology,
     views: topology?.kind === 'cluster' ? nodeViewsOf(deployment, topology) : undefined,
     timeline: timelineOf(snapshot),
-    whatIf: whatIfTable(deployment),
+    whatIf: whatIfTable(deployment, diagnosis),
   }
 }
 
@@ -135,8 +136,8 @@ function textMarkdown({ snapshot, read }: Text, places: NamedPlaces): string {
   )
 }
 
-function whatIfTable(deployment: Deployment): WhatIfTable {
+function whatIfTable(deployment: Deployment, diagnosis = diagnose(deployment)): WhatIfTable {
   const placement = placementOf(deployment)
   const nodes = new Map(placement.nodes.map(({ address, host, zone }) => [address, { address, host, zone }]))
-  return { ...whatIf(deployment), nodes: [...nodes.values()] }
+  return { ...whatIf(deployment, allFindings(diagnosis)), nodes: [...nodes.values()] }
 }

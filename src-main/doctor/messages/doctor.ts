@@ -3,7 +3,7 @@ import { defineMessages } from '../../shared/message.ts'
 export const doctorMessages = defineMessages('doctor', {
   tooManyAddresses: (count: number) => `The servers name more than ${count} addresses, which is the doctor's limit.`,
   backUp: (scope: string) =>
-    `Back up ${scope}, since a sync, a failover or a restart can replace their data. Copy each one’s data directory elsewhere, also if it is stopped. Then, one at a time, BGSAVE each that has keys, wait until that has succeeded, and keep a copy of the new file too. Never save into a file that another server uses. Do not stop a node or let it sync while its keys are in no backup.`,
+    `Back up ${scope}, since a sync, a failover or a restart can replace their data. Copy each one’s data directory elsewhere, also if it is stopped. Then, one at a time, BGSAVE each that has keys or functions, wait until that has succeeded, and keep a copy of the new file too. Never save into a file that another server uses. Do not stop a node or let it sync while its keys are in no backup.`,
   allDataNodes: 'all data nodes',
   withReplicas: (primaries: string) => `${primaries} and any replicas`,
   doNotSave: (rule: string) =>
@@ -32,7 +32,7 @@ export const doctorMessages = defineMessages('doctor', {
   beforeAofLoad:
     'A server with an append-only file can skip writes at its start, because the default user lacks rights.',
   secureCopies: (nodes: string) =>
-    `Secure the data of ${nodes}, which may exist nowhere else. Save each node that runs and has keys. When INFO persistence shows that this has succeeded, copy the RDB and AOF files elsewhere.`,
+    `Secure the data of ${nodes}, which may exist nowhere else. Save each node that runs and has keys or functions. When INFO persistence shows that this has succeeded, copy the RDB and AOF files elsewhere.`,
   mayLoseWrites: (dropped: string, kept: string) =>
     `Decide which data to keep. The next steps can replace that of ${dropped} with that of ${kept}, so their commands are commented out.`,
   copy: (node: string, keys: string, replicationId: string, offset: number, state: string) =>

@@ -45,7 +45,7 @@ export const logRuleMessages = defineMessages('logRule', {
     'If the repair needs a restart, first write the current primary into the file, and let a replica take over from a primary. Restart one process at a time.',
   makeWritable:
     'Let the server’s user write to the file and its directory, and check the free space. In a container, mount a writable directory that holds the file. A ConfigMap is read-only, so copy the file out of it.',
-  saveAgain: 'Then send CONFIG REWRITE to a server, or SENTINEL FLUSHCONFIG to a sentinel.',
+  saveAgain: 'Then put a server’s present role and settings into its file, or send SENTINEL FLUSHCONFIG to a sentinel.',
   handshakesFail: (nodes: string) => `TLS handshakes have failed at ${nodes}.`,
   handshakeImpact: 'Those clients, replicas or cluster nodes cannot connect.',
   findPeer:

@@ -5,6 +5,8 @@ export const placementMessages = defineMessages('placement', {
   noPrimaryLost: 'No primary is lost.',
   failsOver: (count: number) =>
     `Service continues after ${plural(count, 'automatic failover')}. The last writes may be lost.`,
+  mayGoWorse: (rules: string) =>
+    `The outcome can be worse, since nodes that the failover needs have findings: ${rules}.`,
   majorityLost: (left: number, total: number, needed: number) =>
     `The whole cluster goes down: it keeps ${left} of ${plural(total, 'primary', 'primaries')} and needs ${needed} for a majority.`,
   coverageLost: (slotCount: number) =>

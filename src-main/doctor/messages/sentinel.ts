@@ -10,7 +10,12 @@ export const sentinelRuleMessages = defineMessages('sentinelRule', {
     `The sentinels of ${group} count ${known} sentinels, probably including some that no longer exist.`,
   notElected: (group: string) =>
     `The sentinels of ${group} elected no leader, probably because they count sentinels that are down.`,
-  deadImpact: 'Failover still works, but it tolerates fewer further failures.',
+  unlisted: (group: string) => `The sentinels of ${group} count a replica that no server lists.`,
+  unlistedImpact: 'If it runs, a failover can promote it with old data or none, and all other servers then copy it.',
+  unlistedCause: 'It has replica-announced no, and no link to the primary.',
+  findUnlisted:
+    'Look up its address in the known-replica lines of a sentinel.conf. If it runs, give it replica-priority 0 until it has synced. Then run the doctor with that address too.',
+  deadImpact: 'The others are enough to vote on a failover, but tolerate fewer further failures.',
   deadCause:
     'A sentinel never forgets another, and a failover needs the votes of most that it has ever seen. One that comes back with a new id and a new address is counted again.',
   startSentinels:

@@ -1,6 +1,6 @@
 import type { Message } from '../../shared/message.ts'
 import { deploymentOf, type DeploymentKind } from '../deployment.ts'
-import { diagnose } from '../diagnose.ts'
+import { allFindings, diagnose } from '../diagnose.ts'
 import type { Diagnosis } from '../finding.ts'
 import type { Timeline } from '../logs/log-data.ts'
 import { timelineOf } from '../logs/timeline.ts'
@@ -33,8 +33,9 @@ export interface ReportOptions {
 
 export function reportOf(snapshot: Snapshot, { read = [], login }: ReportOptions = {}): Report {
   const deployment = deploymentOf(snapshot)
+  const diagnosis = diagnose(snapshot, RULES, login)
   return {
-    ...diagnose(snapshot, RULES, login),
+    ...diagnosis,
     source: snapshot.source,
     takenAtMs: snapshot.takenAtMs,
     kind: deployment.kind,
@@ -44,7 +45,7 @@ export function reportOf(snapshot: Snapshot, { read = [], login }: ReportOptions
       failure ? [{ node: address, reason: failure.text }] : [],
     ),
     read,
-    whatIf: whatIf(deployment),
+    whatIf: whatIf(deployment, allFindings(diagnosis)),
     timeline: timelineOf(snapshot),
   }
 }

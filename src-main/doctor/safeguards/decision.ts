@@ -6,7 +6,7 @@ import type { NodeCommand, RemedyStep } from '../finding.ts'
 import type { Member } from '../member.ts'
 import { doctorMessages } from '../messages/doctor.ts'
 import { quoteSome } from '../rules/cluster/helpers/evidence.ts'
-import { hasWritesOf, linkDownSeconds, loadedKeyCount } from '../rules/cluster/helpers/members.ts'
+import { hasWritesOf, holdsData, linkDownSeconds, loadedKeyCount } from '../rules/cluster/helpers/members.ts'
 import { nodeList } from '../rules/server/helpers/node-list.ts'
 import { commandAt } from '../rules/server/helpers/steps.ts'
 import type { PossibleLoss } from './possible-loss.ts'
@@ -30,10 +30,10 @@ export function decisionSteps(
   const all = [...new Set([...kept, ...dropped])]
   const latest = dropped.find(
     (one) =>
-      loadedKeyCount(one) && all.every((other) => other.isDown || (hasWritesOf(one, other) && !isEmptyPrimary(other))),
+      holdsData(one) && all.every((other) => other.isDown || (hasWritesOf(one, other) && !isEmptyPrimary(other))),
   )
   // A save at a node that may be empty could overwrite a good snapshot.
-  const unsaved = dropped.filter((member) => loadedKeyCount(member) && !savedNodes.includes(member.address))
+  const unsaved = dropped.filter((member) => holdsData(member) && !savedNodes.includes(member.address))
   const late = unsaved.filter(mayHaveBetterSnapshot)
   const save = (members: Member[]): NodeCommand[] => commandAt(members, 'BGSAVE', 'SCHEDULE')
   const text = joinMessages([

@@ -1,12 +1,10 @@
 import { hasDiskError } from '../../trib/preflight/nodes-file.ts'
+import { NO_USER } from '../../trib/switchover/pause-sync.ts'
 import type { RemedyStep } from '../finding.ts'
 import { doctorMessages } from '../messages/doctor.ts'
 import { type Link, linkState } from '../rules/replication/helpers/links.ts'
 import { configSet } from '../rules/server/helpers/steps.ts'
 import type { ServerSnapshot } from '../snapshot.ts'
-
-/** No command pauses a replica in a cluster or under sentinels, but it cannot sync as a user that does not exist. */
-const NO_USER = 'no-sync'
 
 export function cannotSave({ info }: ServerSnapshot): boolean {
   return info?.get('rdb_last_bgsave_status') === 'err'

@@ -4,7 +4,13 @@ import { hasLiveLink } from '../../topology/replication/sync-loss.ts'
 import type { Deployment, Shard } from '../deployment.ts'
 import { numberAt } from '../fields.ts'
 import type { Member } from '../member.ts'
-import { hadLinkToTheEnd, hasWritesOf, linkDownSeconds, loadedKeyCount } from '../rules/cluster/helpers/members.ts'
+import {
+  hadLinkToTheEnd,
+  hasWritesOf,
+  holdsData,
+  linkDownSeconds,
+  loadedKeyCount,
+} from '../rules/cluster/helpers/members.ts'
 import { strangersIn, successions } from '../rules/membership/helpers/strangers.ts'
 import { linkState, toldBy } from '../rules/replication/helpers/links.ts'
 import { ROUNDING_S } from '../rules/replication/helpers/only-copy.ts'
@@ -35,8 +41,8 @@ export class Copies {
     const isUnlinked = (member: Member): boolean => {
       const state = linkState({ replica: toldBy(member), primary: toldBy(primary) })
       // In a sync that keeps failing, a replica still has its old keys.
-      const mayHaveKeys = loadedKeyCount(member) !== 0 && member.server?.info?.get('loading') !== '1'
-      const hasOldKeys = state === 'unknown' ? Boolean(loadedKeyCount(member)) : state !== 'up' && mayHaveKeys
+      const mayHaveKeys = holdsData(member) !== false && member.server?.info?.get('loading') !== '1'
+      const hasOldKeys = state === 'unknown' ? holdsData(member) === true : state !== 'up' && mayHaveKeys
       return member.role === 'primary' || state === 'down' || hasOldKeys
     }
     const dropped = replicas

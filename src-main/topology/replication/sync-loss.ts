@@ -30,9 +30,18 @@ export function hasLiveLink(replicaInfo: Copy['info'] | undefined, primaryInfo: 
   return !hasRestarted || replicaInfo.get('master_replid') === primaryInfo?.get('master_replid')
 }
 
+/** A sync replaces function libraries too. */
+export function isEmptyCopy(copy: Copy | undefined): boolean {
+  return copy?.keyCount === 0 && libraryCountOf(copy) === 0
+}
+
+function libraryCountOf({ info }: Copy): number {
+  return Number(info.get('number_of_libraries') ?? 0)
+}
+
 /** True only if it is proven. Key counts prove nothing, since updates leave them as they are and deletions lower them. */
 export function hasAllWrites(copy: Copy, other: Copy): boolean {
-  if (other.keyCount === 0) return true
+  if (isEmptyCopy(other)) return true
   if (hasDroppedKeys(copy, other) || mayBeFlushed(copy, other)) return false
   // A replica's own writes do not count towards its offset.
   if (other.info.get('slave_read_only') === '0') return false
@@ -56,8 +65,13 @@ export function hasEvictedOrSkipped(info: Copy['info'] | undefined): boolean {
 }
 
 /** FLUSHALL is a write like any other, but the copy that has missed it may be the one to keep. A sync that fails empties a replica, too. */
-function mayBeFlushed({ info, keyCount }: Copy, other: Copy): boolean {
-  return keyCount === 0 || (keyCount < other.keyCount && (info.has('cmdstat_flushall') || info.has('cmdstat_flushdb')))
+function mayBeFlushed(copy: Copy, other: Copy): boolean {
+  const hasFlushed = copy.info.has('cmdstat_flushall') || copy.info.has('cmdstat_flushdb')
+  return lacksAll(copy, other) || (copy.keyCount < other.keyCount && hasFlushed)
+}
+
+function lacksAll(copy: Copy, other: Copy): boolean {
+  return other.keyCount > 0 ? copy.keyCount === 0 : isEmptyCopy(copy)
 }
 
 /** Whether a primary has only what it loaded from a snapshot, which lies in the past of the other copy. */
@@ -76,7 +90,7 @@ export function syncLoss(replica: Copy, primary: Copy): SyncLoss {
   if (aheadBytes === 0) return 'unknown'
   // A primary that restarts empty accepts writes, so it may have a few keys.
   const lacksMost = primary.keyCount < replica.keyCount / 2
-  if (primary.keyCount === 0 || (lacksMost && hasLoadedNothing(primary.info))) return 'newer'
+  if (lacksAll(primary, replica) || (lacksMost && hasLoadedNothing(primary.info))) return 'newer'
   const lacksKeys =
     lacksMost ||
     primary.keyCount + expiredCount(primary) < replica.keyCount ||

@@ -129,7 +129,7 @@ export const repairMessages = defineMessages('repair', {
   mayStayBarred: (nodeId: string) =>
     `Node ${nodeId} was not found. If it comes back without a restart, set its cluster-replica-no-failover to no once it has synced.`,
   secureBoth:
-    '    First copy the files of both elsewhere. Then stop the clients, SAVE each one that has keys, and copy the new files too.',
+    '    First copy the files of both elsewhere. Then stop the clients, SAVE each one that has keys or functions, and copy the new files too.',
   acceptLoss:
     'The nodes were not joined. If that data is safe elsewhere or not needed, run trib fix with --accept-data-loss.',
   copiesNotCompared: (primary: string, keyCount: number, node: string, copyCount: number) =>

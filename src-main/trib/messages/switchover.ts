@@ -30,8 +30,12 @@ export const switchoverMessages = defineMessages('switchover', {
   stopped: '*** Stopped before the promotion.',
   stillWrites: (primary: string) =>
     `[ERR] ${primary} goes on changing its data although writes are blocked, as a script or a module can. Stop those first.`,
-  tlsDiffers: (replica: string, successor: string, value: string) =>
-    `[ERR] ${replica} could not replicate ${successor}, which is reached with tls-replication ${value}. Set that at ${replica} too.`,
+  tlsAtOne: (replica: string, successor: string) =>
+    `[ERR] ${replica} might not be able to replicate ${successor}: only one of them has tls-replication yes. Let all servers replicate over TLS first.`,
+  unlistedReplica:
+    'The sentinels count a replica that they do not list, and could promote it whatever it holds. Find it in the known-replica lines of a sentinel.conf, and give it replica-announced yes for the switchover.',
+  syncPaused: (primary: string, restore: string) =>
+    `      So that ${primary} keeps its data, it has a replication login that fails. BGSAVE it and copy the file. To let it sync, send it ${restore}, and CONFIG REWRITE.`,
   sentinelsMayNot: (successor: string, command: string) =>
     `[ERR] The sentinels could not promote ${successor}: their user may not run ${command} there, or the command is renamed.`,
   cannotBlock: (primary: string) =>
@@ -60,7 +64,8 @@ export const switchoverMessages = defineMessages('switchover', {
   planPromote: (successor: string, replicas: string) => `${successor} becomes the primary of ${replicas}.`,
   planRewrite: [
     'CONFIG REWRITE saves the roles, with all other settings. Without sentinels, --no-rewrite leaves that to you.',
-    '  It can keep a server from starting whose file has an include line, and can make the file and its passwords readable by all.',
+    '  It can keep a server from starting whose file has an include line, or whose command line has --loadmodule or --user.',
+    '  It can make the file and its passwords readable by all.',
     '  Without an ACL file it adds a line "user default", which overrides later edits of requirepass in the file.',
   ],
   planFinish: (former: string, successor: string) =>

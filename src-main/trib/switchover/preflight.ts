@@ -79,7 +79,7 @@ async function refuseFailingLink(replica: TribNode, successor: TribNode): Promis
   await refuseFailingLogin(replica, successor)
   const [own, theirs] = await Promise.all([replica, successor].map((node) => settingOf(node, 'tls-replication')))
   if ((own === 'yes') !== (theirs === 'yes'))
-    throw new TribRefusal('NOT_SYNCED', [switchoverMessages.tlsDiffers(replica.name, successor.name, theirs ?? 'no')])
+    throw new TribRefusal('NOT_SYNCED', [switchoverMessages.tlsAtOne(replica.name, successor.name)])
 }
 
 /** The old primary would go on accepting writes as a replica, and another's own writes do not show in its offset. */
@@ -115,6 +115,7 @@ async function refuseUnfitSentinels(group: ReplicationGroup, sentinels: Sentinel
   // FAILOVER pauses scripts, and sentinels do not.
   await refuseRunningScripts(await servers.at(group.primary.address))
   await refuseFailingPromotion(await servers.at(group.successor.address))
+  if ((await sentinels.unlistedCount()) > 0) throw unfit(switchoverMessages.unlistedReplica)
   // The sentinels point every server that they know at the successor, whose sync replaces its keys.
   for (const row of await sentinels.replicas()) {
     if ([group.successor, ...group.others].some((replica) => describes(row, replica))) continue

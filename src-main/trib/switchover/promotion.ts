@@ -1,4 +1,3 @@
-import type { NodeAddress } from '../../shared/address.ts'
 import type { Message } from '../../shared/message.ts'
 import { replicationFactsIn } from '../../topology/replication/replication-info.ts'
 import { switchoverMessages } from '../messages/switchover.ts'
@@ -6,10 +5,10 @@ import { waitFor } from '../operation/wait-joined.ts'
 import { TribRefusal } from '../refusal.ts'
 import { asRefusal } from '../trib-node.ts'
 import { unlessGone } from '../verify/holders.ts'
+import { pauseSync } from './pause-sync.ts'
 import { priorityOf } from './preference.ts'
 import { refuseDifferentCopies } from './preflight.ts'
-import { isPrimary, isSameServer, readServer, type ReplicationGroup } from './replication-group.ts'
-import type { SentinelGroup } from './sentinel-group.ts'
+import { isPrimary, isSameServer, readServer, type ReplicationGroup, type Server } from './replication-group.ts'
 import type { Info } from './servers.ts'
 import type { SwitchoverContext } from './switchover-context.ts'
 import { blockCommands, hasWrittenBetween, isBlocked, unblockCommands } from './write-block.ts'
@@ -70,39 +69,29 @@ async function swapRoles(group: ReplicationGroup, atBlock: Info, context: Switch
   const primary = await servers.at(group.primary.address)
   if (sentinels) await sentinels.failOver()
   else await primary.run(['FAILOVER', 'TO', host, String(port), 'TIMEOUT', String(CATCH_UP_MS)])
-  const announced = await untilPromoted(group, context)
-  await refuseLackingSuccessor(group, atBlock, context)
-  if (announced === undefined) return
+  const promoted = await untilPromoted(group, context)
+  await refuseLackingSuccessor({ ...group, successor: promoted }, atBlock, context)
+  if (!isSameServer(promoted, group.successor))
+    throw new TribRefusal('BAD_PLAN', [switchoverMessages.otherPromoted(promoted.name)])
+  if (sentinels === undefined) return
   // The sentinels do the same, but only after 10 s or more. Disconnected clients ask them for the new primary.
   const former = await servers.at(group.primary.address)
-  await former.run(['REPLICAOF', announced.host, String(announced.port)])
+  await former.run(['REPLICAOF', promoted.address.host, String(promoted.address.port)])
   await former.run(['CLIENT', 'KILL', 'TYPE', 'normal'], ['CLIENT', 'KILL', 'TYPE', 'pubsub'])
 }
 
-/** @returns the successor's address as the sentinels announce it, if there are any */
-async function untilPromoted(group: ReplicationGroup, context: SwitchoverContext): Promise<NodeAddress | undefined> {
+/** @returns the server that has taken over, at the address that the sentinels announce if there are any */
+async function untilPromoted({ primary, successor }: ReplicationGroup, context: SwitchoverContext): Promise<Server> {
   const { servers, sentinels } = context
-  let announced: NodeAddress | undefined
+  let named: Server | undefined
   const lack = async (): Promise<Message | undefined> => {
-    announced = sentinels && (await announcedSuccessor(group, sentinels, context))
-    const info = await unlessGone(() => servers.infoAt(group.successor.address))
-    const isDone = info !== undefined && isPrimary({ info }) && (sentinels === undefined || announced !== undefined)
-    return isDone ? undefined : switchoverMessages.notPromotedYet(group.successor.name)
+    const address = sentinels ? await unlessGone(() => sentinels.announced()) : successor.address
+    named = address && (await unlessGone(() => readServer(address, servers)))
+    const isDone = named !== undefined && isPrimary(named) && !isSameServer(named, primary)
+    return isDone ? undefined : switchoverMessages.notPromotedYet(successor.name)
   }
   await waitFor(context, lack, sentinels ? SENTINEL_FAILOVER_MS : FAILOVER_MS)
-  return announced
-}
-
-async function announcedSuccessor(
-  { primary, successor }: ReplicationGroup,
-  sentinels: SentinelGroup,
-  { servers }: SwitchoverContext,
-): Promise<NodeAddress | undefined> {
-  const address = await unlessGone(() => sentinels.announced())
-  const named = address && (await unlessGone(() => readServer(address, servers)))
-  if (named === undefined || isSameServer(named, primary)) return undefined
-  if (isSameServer(named, successor)) return address
-  throw new TribRefusal('BAD_PLAN', [switchoverMessages.otherPromoted(named.name)])
+  return named!
 }
 
 /** The successor itself says at which offset it left the primary's history. */
@@ -114,8 +103,12 @@ async function refuseLackingSuccessor(
   const { primary, successor } = group
   const earlier = replicationFactsIn(await context.servers.infoAt(successor.address))?.earlier
   const hasAll = earlier?.historyId === atBlock.get('master_replid') && (earlier?.untilOffset ?? 0) > offsetIn(atBlock)
-  if (!hasAll || (await hasLaterWrites(group, atBlock, context)))
-    throw new TribRefusal('KEYS_MISSING', [switchoverMessages.mayLackWrites(successor.name, primary.name)])
+  if (hasAll && !(await hasLaterWrites(group, atBlock, context))) return
+  // The sentinels make it copy the new primary some seconds from now.
+  const paused =
+    context.sentinels && (await unlessGone(async () => pauseSync(await context.servers.at(primary.address))))
+  const lack = switchoverMessages.mayLackWrites(successor.name, primary.name)
+  throw new TribRefusal('KEYS_MISSING', paused ? [lack, paused] : [lack])
 }
 
 /** Only under sentinels do writes that pass the block matter: FAILOVER pauses them, and waits until the successor has them. */

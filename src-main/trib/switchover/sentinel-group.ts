@@ -17,6 +17,8 @@ export interface SentinelRow {
   readonly runId: string
   readonly flags: readonly string[]
   readonly priority: number
+  /** Of a primary. */
+  readonly replicaCount: number
 }
 
 /** The sentinels of one primary. The one that the user named carries out the failover. */
@@ -63,6 +65,12 @@ export class SentinelGroup {
   /** @throws TribRefusal, ConnectFailure */
   replicas(): Promise<SentinelRow[]> {
     return rowsAt(this.#servers, this.#leader, 'SLAVES', this.#name)
+  }
+
+  /** A replica with `replica-announced no` is only counted, and can be promoted all the same. @throws TribRefusal, ConnectFailure */
+  async unlistedCount(): Promise<number> {
+    const primary = (await rowsAt(this.#servers, this.#leader, 'MASTERS')).find(({ name }) => name === this.#name)
+    return (primary?.replicaCount ?? 0) - (await this.replicas()).length
   }
 
   /** Undefined if every sentinel has this server as its working primary, and no failover is under way. @throws TribRefusal, ConnectFailure */
@@ -124,6 +132,7 @@ function rowOf(reply: RespValue): SentinelRow | undefined {
       runId: field('runid'),
       flags: field('flags').split(','),
       priority: Number(field('slave-priority')),
+      replicaCount: Number(field('num-slaves')),
     }
   )
 }

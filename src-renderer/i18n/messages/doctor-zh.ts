@@ -3,7 +3,7 @@ import type { Translations } from '../../../src-main/contract/messages.ts'
 export const doctorZh: Translations['doctor'] = {
   tooManyAddresses: (count) => `服务器给出的地址超过 ${count} 个，已超出诊断的上限。`,
   backUp: (scope) =>
-    `请备份以下节点，因为同步、故障转移或重启都可能替换其数据：${scope}。先把每个节点的数据目录复制到别处，已停止的节点也不例外。然后在有键的节点上逐个执行 BGSAVE，等待成功后另存一份新文件。切勿保存到其他服务器正在使用的文件。节点的键尚无备份时，不要停止它，也不要让它同步。`,
+    `请备份以下节点，因为同步、故障转移或重启都可能替换其数据：${scope}。先把每个节点的数据目录复制到别处，已停止的节点也不例外。然后在有键或函数的节点上逐个执行 BGSAVE，等待成功后另存一份新文件。切勿保存到其他服务器正在使用的文件。节点的键尚无备份时，不要停止它，也不要让它同步。`,
   allDataNodes: '所有数据节点',
   withReplicas: (primaries) => `${primaries} 及其副本`,
   doNotSave: (rule) =>
@@ -29,7 +29,7 @@ export const doctorZh: Translations['doctor'] = {
   notYetAt: (nodes) => `暂时不要在 ${nodes} 上这样做：请先处理下述问题，再重新诊断。`,
   beforeAofLoad: '由于 default 用户权限不足，启用了 AOF 的服务器在启动时可能跳过写入。',
   secureCopies: (nodes) =>
-    `请备份 ${nodes} 的数据，它们可能没有其他副本。保存每个仍在运行且有键的节点；等 INFO persistence 显示保存成功后，把 RDB 和 AOF 文件复制到别处。`,
+    `请备份 ${nodes} 的数据，它们可能没有其他副本。保存每个仍在运行且有键或函数的节点；等 INFO persistence 显示保存成功后，把 RDB 和 AOF 文件复制到别处。`,
   mayLoseWrites: (dropped, kept) =>
     `请决定保留哪份数据。后续步骤可能用 ${kept} 的数据替换 ${dropped} 的数据，因此其命令已被注释掉。`,
   copy: (node, keys, replicationId, offset, state) =>

@@ -36,7 +36,7 @@ export const logRuleZh: Translations['logRule'] = {
   beforeRestart: '如果修复需要重启，请先把当前主节点写入文件；若要重启的是主节点，先让副本接管。每次只重启一个进程。',
   makeWritable:
     '让服务器的用户可以写入该文件及其目录，并检查剩余空间。在容器中，请挂载包含该文件的可写目录。ConfigMap 是只读的，需要把文件复制出来。',
-  saveAgain: '然后向服务器发送 CONFIG REWRITE，或向哨兵发送 SENTINEL FLUSHCONFIG。',
+  saveAgain: '然后把服务器当前的角色和设置写入其配置文件，或向哨兵发送 SENTINEL FLUSHCONFIG。',
   handshakesFail: (nodes) => `${nodes} 上的 TLS 握手失败。`,
   handshakeImpact: '相关的客户端、副本或集群节点无法连接。',
   findPeer:

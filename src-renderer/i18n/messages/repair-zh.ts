@@ -93,7 +93,7 @@ export const repairZh: Translations['repair'] = {
     `操作 ${operationId} 尚未完成，自动故障转移可能仍处于关闭状态。本次修复会重新开启它，找不到主节点的副本除外。`,
   mayStayBarred: (nodeId) =>
     `没有找到节点 ${nodeId}。如果它未经重启就恢复，请在同步完成后把它的 cluster-replica-no-failover 设为 no。`,
-  secureBoth: '请先把两者的文件复制到别处，再停止客户端，在有键的节点上执行 SAVE，并把新文件也复制走。',
+  secureBoth: '请先把两者的文件复制到别处，再停止客户端，在有键或函数的节点上执行 SAVE，并把新文件也复制走。',
   acceptLoss: '节点没有重新互联。如果这些数据已另有保存或不再需要，请运行 trib fix 并加上 --accept-data-loss。',
   copiesNotCompared: (primary, keyCount, node, copyCount) =>
     `${node}（${copyCount} 个键）将复制 ${primary}（${keyCount} 个键），而偏移量无法表明哪一方的写入更新。如有疑问，请先复制它的数据文件。`,

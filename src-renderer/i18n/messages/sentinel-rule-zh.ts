@@ -8,7 +8,12 @@ export const sentinelRuleZh: Translations['sentinelRule'] = {
   someDead: (group, nodes) => `${group} 的哨兵仍计入已下线的哨兵：${nodes}。`,
   probablyDead: (group, known) => `${group} 的哨兵共计 ${known} 个，其中很可能有已不存在的哨兵。`,
   notElected: (group) => `${group} 的哨兵未选出领导者，很可能是因为计入了已下线的哨兵。`,
-  deadImpact: '故障转移仍然可用，但能容忍的后续故障变少了。',
+  unlisted: (group) => `${group} 的哨兵计入了一个没有任何服务器列出的副本。`,
+  unlistedImpact: '如果它仍在运行，故障转移可能提升这个数据陈旧或为空的副本，其他服务器随后都会复制它。',
+  unlistedCause: '它设置了 replica-announced no，且与主节点没有复制连接。',
+  findUnlisted:
+    '请在 sentinel.conf 的 known-replica 行中查找它的地址。如果它在运行，在完成同步前将其 replica-priority 设为 0。然后加上该地址再次运行诊断。',
+  deadImpact: '其余哨兵足以为故障转移投票，但能容忍的后续故障变少了。',
   deadCause:
     '哨兵不会自动忘记其他哨兵，而故障转移需要它见过的所有哨兵中的多数票。以新 ID 和新地址回来的哨兵会被再次计数。',
   startSentinels:

@@ -25,8 +25,12 @@ export const switchoverZh: Translations['switchover'] = {
     `之前的主从切换使 ${primary} 一直在拒绝写入。如果这一次被拒绝，slotscope doctor 会说明如何取消。`,
   stopped: '已在提升之前停止。',
   stillWrites: (primary) => `虽然写入已被阻止，${primary} 仍在修改数据，脚本或模块可能这样做。请先停止它们。`,
-  tlsDiffers: (replica, successor, value) =>
-    `${replica} 无法复制 ${successor}：连接后者需要 tls-replication ${value}。请在 ${replica} 上也这样设置。`,
+  tlsAtOne: (replica, successor) =>
+    `${replica} 可能无法复制 ${successor}：两者中只有一个设置了 tls-replication yes。请先让所有服务器都通过 TLS 复制。`,
+  unlistedReplica:
+    '哨兵计入了一个未列出的副本，无论它有什么数据都可能被提升。请在 sentinel.conf 的 known-replica 行中找到它，并在切换期间为它设置 replica-announced yes。',
+  syncPaused: (primary, restore) =>
+    `为保住 ${primary} 的数据，已为它设置了一个会失败的复制登录。请对它执行 BGSAVE 并复制文件。要让它同步，请向它发送 ${restore}，再发送 CONFIG REWRITE。`,
   sentinelsMayNot: (successor, command) =>
     `哨兵无法提升 ${successor}：它们的用户无权在那里执行 ${command}，或者该命令已被重命名。`,
   cannotBlock: (primary) =>
@@ -49,7 +53,7 @@ export const switchoverZh: Translations['switchover'] = {
   planBlock: (primary, successor) => `${primary} 以 NOREPLICAS 拒绝写入，直到 ${successor} 收到全部写入并接替它。`,
   planPromote: (successor, replicas) => `${successor} 成为 ${replicas} 的主节点。`,
   planRewrite:
-    '用 CONFIG REWRITE 保存角色以及其他所有设置；没有哨兵时可用 --no-rewrite 自行处理。如果文件中有 include 行，重写可能导致服务器无法启动，还可能使文件及其中的密码对所有人可读。没有 ACL 文件时，它会添加一行“user default”，此后在文件中修改 requirepass 将不再生效。',
+    '用 CONFIG REWRITE 保存角色以及其他所有设置；没有哨兵时可用 --no-rewrite 自行处理。如果文件中有 include 行，或命令行带有 --loadmodule 或 --user，重写可能导致服务器无法启动，还可能使文件及其中的密码对所有人可读。没有 ACL 文件时，它会添加一行“user default”，此后在文件中修改 requirepass 将不再生效。',
   planFinish: (former, successor) =>
     `之前的主从切换已使 ${successor} 成为主节点。将恢复 ${former} 的 min-replicas-to-write，并让它的副本复制 ${successor}。`,
   switching: (successor) => `正在切换到 ${successor}`,

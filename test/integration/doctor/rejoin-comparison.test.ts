@@ -80,6 +80,23 @@ describePods((story, kind) => {
       await untilHealthy(pods)
     })
 
+  if (kind !== 'redis-6.2')
+    story('a replica that has only functions is not taken for empty', async (pods, cluster) => {
+      await write(pods, 'FLUSHALL')
+      await write(pods, 'FUNCTION', 'LOAD', library)
+      await pods[3].call('SAVE')
+      await Promise.all(pods.map((pod, i) => pod.kill(...(i === 2 ? ['dump.rdb'] : []))))
+      await restartAt(
+        pods,
+        pods.map(() => cluster.newIp()),
+      )
+      await untilListed(pods, /fail/, 3)
+      expect(await fix(pods)).toEqual({
+        code: 1,
+        text: expect.stringContaining('has writes that the primary has lost'),
+      })
+    })
+
   story('fix takes no copies for equal that it may not read', async (pods, cluster) => {
     await turnOnAof(pods)
     await moveAll(pods, cluster)

@@ -1,17 +1,16 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { deploymentOf } from '../../../src-main/doctor/deployment.ts'
+import { reportOf } from '../../../src-main/doctor/report/report.ts'
 import { english } from '../../../src-main/shared/message.ts'
-import { whatIf } from '../../../src-main/doctor/what-if.ts'
 import { applyRemedy, liveSnapshot } from '../../tools/support/doctor.ts'
 import { startNode, startNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { until } from '../../tools/support/until.ts'
 import { found, STANDALONE, untilGone } from './incident-servers.ts'
 import { addressOf, KINDS, type LabSentinel, startGroup, startSentinels } from './sentinel-lab.ts'
 
-async function ifPrimaryFails(primary: TestNode, sentinels: readonly LabSentinel[]) {
+async function ifPrimaryFails(primary: TestNode, sentinels: readonly LabSentinel[], ...beside: LabSentinel[]) {
   const snapshot = await liveSnapshot(sentinels.map(addressOf), { sampleMs: 0 })
-  const hosts = new Map([[addressOf(primary), 'machine']])
-  return whatIf(deploymentOf({ ...snapshot, hosts })).failures.find(({ name }) => name === 'machine')!
+  const hosts = new Map([primary, ...beside].map((node) => [addressOf(node), 'machine']))
+  return reportOf({ ...snapshot, hosts }).whatIf.failures.find(({ name }) => name === 'machine')!
 }
 
 describe.each(KINDS)('whether sentinels of %s could fail over', { timeout: 180_000 }, (kind) => {
@@ -55,6 +54,16 @@ describe.each(KINDS)('whether sentinels of %s could fail over', { timeout: 180_0
 
     for (const { client } of sentinels.slice(0, 2)) await client.call('sentinel', 'remove', 'main')
     expect((await found('sentinel-without-group', sentinels)).severity).toBe('error')
+  })
+
+  it('goes by the quorums of the sentinels that are left, and names the successor’s faults', async () => {
+    const { primary, replica, sentinels } = await startGroup(kind)
+    expect(english((await ifPrimaryFails(primary, sentinels)).summary)).not.toContain('worse')
+    await replica.call('config', 'set', 'maxmemory', 1)
+    expect(english((await ifPrimaryFails(primary, sentinels)).summary)).toMatch(/worse.*replica-would-refuse-writes/)
+    for (const { client } of sentinels.slice(1)) await client.call('sentinel', 'set', 'main', 'quorum', 3)
+    expect((await ifPrimaryFails(primary, sentinels, sentinels[0])).outage).toBe('total')
+    expect((await ifPrimaryFails(primary, sentinels, sentinels[1])).outage).toBe('none')
   })
 
   it('warns of a group without a replica', async () => {

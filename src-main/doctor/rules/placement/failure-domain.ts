@@ -102,9 +102,9 @@ function crowdedPrimaries(shards: readonly WatchedShard[]): Crowding[] {
 }
 
 function crowdedSentinels({ primary, watch }: WatchedShard): Crowding[] {
-  if (watch === undefined || watch.sentinels.length < watch.quorum) return []
+  if (watch === undefined || watch.sentinels.every(({ quorum }) => watch.sentinels.length < quorum)) return []
   return domainsOf([primary]).flatMap((domain) => {
-    const votes = votesWithout(domain, watch.sentinels.map(running), watch.quorum)
+    const votes = votesWithout(domain, watch.sentinels.map(running))
     if (areEnough(votes)) return []
     const inside = watch.sentinels.filter((sentinel) => isIn(sentinel, domain))
     const evidence = placementMessages.holdsSentinels(

@@ -18,6 +18,7 @@ import { sentinelSplit } from './sentinel-split.ts'
 import { sentinelTilt } from './sentinel-tilt.ts'
 import { sentinelWithoutGroup } from './sentinel-without-group.ts'
 import { tooFewSentinels } from './too-few-sentinels.ts'
+import { unlistedReplica } from './unlisted-replica.ts'
 
 export const SENTINEL_RULES: readonly Rule[] = [
   deadSentinels,
@@ -38,4 +39,5 @@ export const SENTINEL_RULES: readonly Rule[] = [
   sentinelTilt,
   sentinelWithoutGroup,
   tooFewSentinels,
+  unlistedReplica,
 ].map(withRestartWarning)

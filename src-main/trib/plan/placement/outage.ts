@@ -1,3 +1,4 @@
+import { least } from '../../../shared/extremes.ts'
 import { survives, type FailureDomain, type Placed, type PlacedNode, type PlacedShard } from './layout.ts'
 
 /** Who authorizes a failover: the primaries with slots, or the sentinels. Those that are down count in the total. */
@@ -11,12 +12,11 @@ export function majorityOf(total: number): number {
   return Math.floor(total / 2) + 1
 }
 
-export function votesWithout(domain: FailureDomain, voters: readonly Placed[], quorum = 0): Votes {
-  return {
-    total: voters.length,
-    needed: Math.max(quorum, majorityOf(voters.length)),
-    left: voters.reduce((count, voter) => count + Number(survives(voter, domain)), 0),
-  }
+/** Each sentinel has a quorum of its own, and any that is left can lead the failover. */
+export function votesWithout(domain: FailureDomain, voters: readonly (Placed & { readonly quorum?: number })[]): Votes {
+  const left = voters.filter((voter) => survives(voter, domain))
+  const quorum = left.length === 0 ? 0 : least(left.map((voter) => voter.quorum ?? 0))
+  return { total: voters.length, needed: Math.max(quorum, majorityOf(voters.length)), left: left.length }
 }
 
 export function areEnough({ left, needed }: Votes): boolean {

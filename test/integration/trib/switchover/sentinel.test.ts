@@ -1,6 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { promote } from '../../../../src-main/trib/switchover/promotion.ts'
+import { readGroup, readServer } from '../../../../src-main/trib/switchover/replication-group.ts'
+import { SentinelGroup } from '../../../../src-main/trib/switchover/sentinel-group.ts'
+import { Servers } from '../../../../src-main/trib/switchover/servers.ts'
 import { diagnoseLive } from '../../../tools/support/doctor.ts'
 import { startSlotscope } from '../../../tools/support/program.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
@@ -65,6 +69,45 @@ describe.each(KINDS)('trib switchover under sentinels, on %s', { timeout: 180_00
     expect(findings.filter(({ severity }) => severity === 'error')).toMatchObject([
       { rule: 'min-replicas', nodes: [addressOf(primary)] },
     ])
+  })
+
+  it('refuses while the sentinels could promote a replica that they do not list', async () => {
+    const { nodes, sentinels, option } = await startWatched(kind)
+    const [primary, successor, hidden] = nodes
+    const rules = async () => (await diagnoseLive([addressOf(sentinels[0])], { sampleMs: 0 })).map(({ rule }) => rule)
+    await hidden.call('config', 'set', 'replica-announced', 'no')
+    await until(
+      'it is not listed',
+      async () => (await sentinels[0].client.call('sentinel', 'replicas', 'main')).length === 1,
+    )
+    expect(await rules()).not.toContain('unlisted-replica')
+    await hidden.call('config', 'set', 'masterauth', 'needless')
+    await hidden.call('client', 'kill', 'type', 'master')
+    expect(await rules()).toContain('unlisted-replica')
+    const { code, stderr } = await switchover(successor, ...option)
+    expect([code, stderr]).toEqual([1, expect.stringContaining('a replica that they do not list')])
+    expect(await primary.call('set', 'still', 'primary')).toBe('OK')
+  })
+
+  it('keeps the old primary from copying a server that was promoted without its writes', async () => {
+    const { nodes, sentinels } = await startWatched(kind)
+    const [primary, successor, stale] = nodes
+    await stale.call('config', 'set', 'replica-priority', 2)
+    await until('it is preferred', async () =>
+      /slave-priority,2,/.test(String(await sentinels[0].client.call('sentinel', 'replicas', 'main'))),
+    )
+    await stale.call('config', 'set', 'masterauth', 'needless')
+    await stale.call('client', 'kill', 'type', 'master')
+    await primary.call('set', 'last', 'write')
+    // Past the preflight, as if the stale replica had come back just after it.
+    const [replica, sentinel] = [successor, sentinels[0]].map(({ port }) => ({ host: '127.0.0.1', port }))
+    const servers = new Servers({}, [replica, sentinel])
+    onTestFinished(() => servers.close())
+    const group = await readGroup(await readServer(replica, servers), servers)
+    const context = { servers, sentinels: await SentinelGroup.of(group.successor, sentinel, servers), onEvent() {} }
+    await expect(promote(group, context)).rejects.toThrow('keeps its data')
+    await until('its sync fails', () => primary.process.output().includes('Unable to AUTH'), 90_000)
+    expect(await primary.call('get', 'last')).toBe('write')
   })
 
   it('refuses while a replica without a link may have keys of its own', async () => {

@@ -2,7 +2,7 @@ import type { ClusterNodeLine } from '../../../../client/replies/nodes.ts'
 import { isLoopback, parseAddress } from '../../../../shared/address.ts'
 import { least } from '../../../../shared/extremes.ts'
 import { hasOutlivedPrimary } from '../../../../topology/replication/other-source.ts'
-import { type Copy, hasAllWrites } from '../../../../topology/replication/sync-loss.ts'
+import { type Copy, hasAllWrites, isEmptyCopy } from '../../../../topology/replication/sync-loss.ts'
 import { unansweredMs } from '../../../cluster-members.ts'
 import type { Shard } from '../../../deployment.ts'
 import { numberAt } from '../../../fields.ts'
@@ -52,10 +52,16 @@ export function loadedKeyCount({ server }: Member): number | undefined {
   return copyAt(server)?.keyCount
 }
 
+/** Whether it has keys or functions. Undefined where `copyAt` is. */
+export function holdsData({ server }: Member): boolean | undefined {
+  const copy = copyAt(server)
+  return copy && !isEmptyCopy(copy)
+}
+
 /** Whether it is proven that `other` loses no write if it copies `one`. */
 export function hasWritesOf(one: Member, other: Member): boolean {
   const [own, theirs] = [copyAt(one.server), copyAt(other.server)]
-  return one === other || (own && theirs ? hasAllWrites(own, theirs) : theirs?.keyCount === 0)
+  return one === other || (own && theirs ? hasAllWrites(own, theirs) : isEmptyCopy(theirs))
 }
 
 /** 0 while the link is up or unknown. Infinity if there has been none since the replica's start. */

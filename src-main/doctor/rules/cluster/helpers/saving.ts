@@ -5,11 +5,11 @@ import type { Member } from '../../../member.ts'
 import { clusterRuleMessages } from '../../../messages/cluster.ts'
 import { nodeList } from '../../server/helpers/node-list.ts'
 import { commandAt } from '../../server/helpers/steps.ts'
-import { keyCountOf, loadedKeyCount } from './members.ts'
+import { holdsData, keyCountOf } from './members.ts'
 
 /** Comes before a step by which these nodes drop their keys. */
 export function saveSteps(members: readonly Member[]): RemedyStep[] {
-  const holders = members.filter((member) => keyCountOf(member) !== 0)
+  const holders = members.filter((member) => keyCountOf(member) !== 0 || holdsData(member))
   return holders.length === 0
     ? []
     : [
@@ -24,9 +24,9 @@ export function saveSteps(members: readonly Member[]): RemedyStep[] {
 
 /** A replica that cannot take over may still have later data than the files of its stopped primary. */
 export function restartSteps({ primary, replicas }: Shard): RemedyStep[] {
-  const holders = replicas.filter((replica) => loadedKeyCount(replica) !== 0)
+  const holders = replicas.filter((replica) => holdsData(replica) !== false)
   return [
-    ...saveSteps(holders.filter(loadedKeyCount)),
+    ...saveSteps(holders.filter(holdsData)),
     ...(holders.length > 0 ? [{ text: clusterRuleMessages.secureReplicas(nodeList(holders)) }] : []),
     { text: clusterRuleMessages.startPrimary(primary.address), startsServer: true },
   ]

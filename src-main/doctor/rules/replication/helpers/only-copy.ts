@@ -1,4 +1,10 @@
-import { bytesAhead, hasLoadedNothing, syncLoss, type SyncLoss } from '../../../../topology/replication/sync-loss.ts'
+import {
+  bytesAhead,
+  hasLoadedNothing,
+  isEmptyCopy,
+  syncLoss,
+  type SyncLoss,
+} from '../../../../topology/replication/sync-loss.ts'
 import type { Deployment } from '../../../deployment.ts'
 import { numberAt } from '../../../fields.ts'
 import type { RemedyStep } from '../../../finding.ts'
@@ -17,7 +23,7 @@ export function lossAtSync({ replica, primary }: Link): SyncLoss {
   const [own, theirs] = [copyAt(replica), copyAt(primary)]
   if (own && theirs) return syncLoss(own, theirs)
   const isBehind = replica.info && primary.info && bytesAhead(replica.info, primary.info) === 0
-  return own?.keyCount === 0 || isBehind ? 'none' : 'unknown'
+  return isEmptyCopy(own) || isBehind ? 'none' : 'unknown'
 }
 
 /** Whether the next sync would replace the replica's keys with those of a primary that has lost them. */
