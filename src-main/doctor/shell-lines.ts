@@ -34,16 +34,14 @@ export function shellLines(
   )
 }
 
-/** A server would take `<password>` literally, and CONFIG REWRITE would keep it. A later ACL command could lock out the only admin. */
+/** A server would take `<password>` literally. A later ACL command could lock out the only admin. */
 export function commentOutUnfilled(steps: readonly FindingStep[]): FindingStep[] {
   const commands = steps.flatMap((step) => step.commands ?? [])
   const firstAt = commands.findIndex(hasPlaceholder)
   const waiting = new Set<NodeCommand | undefined>(
     firstAt < 0
       ? []
-      : commands
-          .slice(firstAt)
-          .filter((command) => hasPlaceholder(command) || /^(CONFIG REWRITE|ACL)/.test(command.args.join(' '))),
+      : commands.slice(firstAt).filter((command) => hasPlaceholder(command) || command.args[0] === 'ACL'),
   )
   return steps.map((step) => ({
     ...step,

@@ -4,10 +4,6 @@ export const serverRuleMessages = defineMessages('serverRule', {
   andMore: (nodes: string, count: number) => `${nodes} and ${count} more`,
   keepSettings:
     'CONFIG SET lasts until the next restart. Make the same change in the configuration file, command line or chart that starts the server.',
-  rewriteSettings:
-    'Keep the change across restarts. If the configuration file is generated or read-only, or the command line has the setting, change it there instead. Do so too if the file has an include line, if several servers share it, or if the command line has --loadmodule or --user: a rewrite can keep them from starting.',
-  rewriteAffectsPasswords:
-    'CONFIG REWRITE can make the file and its passwords readable by all, so restore its mode. Without an ACL file it also adds a line “user default”, which overrides later edits of requirepass in the file.',
   memoryNearlyFull: (node: string, share: string, limit: string) =>
     `${node} uses ${share} of its maxmemory of ${limit}.`,
   memoryFull: (node: string, limit: string) => `${node} refuses writes: it has reached its maxmemory of ${limit}.`,

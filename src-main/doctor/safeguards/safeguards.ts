@@ -40,7 +40,6 @@ import {
   isUrgent,
   mayChangeCopies,
   promotedBy,
-  rewritesConfig,
   savedBy,
 } from './step-effects.ts'
 import { membersByAddress, wholeShards } from './whole-shards.ts'
@@ -120,10 +119,7 @@ export class Safeguards {
       .map((member) => ({ replica: toldBy(member), primary: toldBy(this.#shardOf.get(member)!.primary) }))
       .filter((link) => link.replica.info?.get('role') === 'slave' && maySyncSoon(link))
       .map(({ replica }) => replica)
-    // CONFIG REWRITE would keep the failing login.
-    const rewriteAt = steps.findIndex(rewritesConfig)
-    const resumeAt = rewriteAt < 0 ? steps.length : rewriteAt
-    const all = steps.toSpliced(resumeAt, 0, ...paused.flatMap(resumeSync))
+    const all = [...steps, ...paused.flatMap(resumeSync)]
     return [...paused.map(pauseSync), ...all.toSpliced(afterUrgent(all), 0, ...this.#backup(effects, rule, steps))]
   }
 

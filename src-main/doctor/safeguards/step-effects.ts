@@ -18,10 +18,6 @@ export function forcesFailover(step: RemedyStep): boolean {
   return [PROMOTION, SENTINEL_FAILOVER].some((command) => nodesSent(command, step).length > 0)
 }
 
-export function rewritesConfig(step: RemedyStep): boolean {
-  return nodesSent(/^CONFIG REWRITE/, step).length > 0
-}
-
 export function changesTopology(step: RemedyStep): boolean {
   return step.plan !== undefined || nodesSent(/^(CLUSTER (?!NODES|LINKS)|CONFIG SET cluster-announce)/, step).length > 0
 }

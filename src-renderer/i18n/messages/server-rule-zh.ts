@@ -3,10 +3,6 @@ import type { Translations } from '../../../src-main/contract/messages.ts'
 export const serverRuleZh: Translations['serverRule'] = {
   andMore: (nodes, count) => `${nodes} 及另外 ${count} 个`,
   keepSettings: 'CONFIG SET 只在下次重启前有效。请在启动服务器所用的配置文件、命令行或 chart 中做同样的修改。',
-  rewriteSettings:
-    '让修改在重启后依然有效。如果配置文件是生成的或只读的，或该设置来自命令行，请改在其来源处修改。如果该文件包含 include、被多台服务器共用，或命令行带有 --loadmodule 或 --user，也请手动修改：重写可能导致它们无法启动。',
-  rewriteAffectsPasswords:
-    'CONFIG REWRITE 可能使该文件及其中的密码对所有人可读，请恢复其权限。没有 ACL 文件时，它还会添加一行“user default”，使之后在文件中对 requirepass 的修改失效。',
   memoryNearlyFull: (node, share, limit) => `${node} 已使用 maxmemory（${limit}）的 ${share}。`,
   memoryFull: (node, limit) => `${node} 拒绝写入：已达到 maxmemory（${limit}）。`,
   noEviction: '它的 maxmemory-policy 是 noeviction，不会淘汰键来腾出空间。',

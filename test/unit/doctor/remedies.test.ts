@@ -4,7 +4,6 @@ import type { Rule } from '../../../src-main/doctor/rule.ts'
 import { slotsUncovered } from '../../../src-main/doctor/rules/cluster/slots-uncovered.ts'
 import { replicaAuth } from '../../../src-main/doctor/rules/replication/replica-auth.ts'
 import { usersDiffer } from '../../../src-main/doctor/rules/replication/users-differ.ts'
-import { keepSettings } from '../../../src-main/doctor/rules/server/helpers/steps.ts'
 import { topologyPolling } from '../../../src-main/doctor/rules/server/topology-polling.ts'
 import { english } from '../../../src-main/shared/message.ts'
 import { findingsOf, server, snapshot } from '../../tools/support/snapshots.ts'
@@ -52,13 +51,13 @@ it.each([
   expect(remedy.flatMap(({ shell }) => shell)).toHaveLength(count)
 })
 
-it('comments out a command with a placeholder, and the CONFIG REWRITE after it', () => {
+it('comments out a command with a placeholder, and the ACL commands after it', () => {
   const lines = [
-    'CONFIG REWRITE',
+    'ACL SETUSER b on',
     'CONFIG SET masterauth <password>',
     'PING',
     'ACL SETUSER a #<hash-1>',
-    'CONFIG REWRITE',
+    'ACL SETUSER default off',
   ]
   const [{ remedy }] = reported({
     remedy: lines.map((line) => ({ text: '', commands: [{ node: 'a:1', args: line.split(' ') }] })),
@@ -70,11 +69,6 @@ it('comments out a command with a placeholder, and the CONFIG REWRITE after it',
     true,
     true,
   ])
-})
-
-it.each(['', 'secret'])('says what CONFIG REWRITE does to a password, if there is one: "%s"', (requirepass) => {
-  const { text } = keepSettings([server('a:1', { info: { config_file: '/a' }, config: { requirepass } })])
-  expect(english(text).includes('user default')).toBe(requirepass !== '')
 })
 
 it('gives no slots to a lone node beside a cluster', () => {

@@ -9,7 +9,7 @@ import type { Rule } from '../../rule.ts'
 import type { Fields, ServerSnapshot } from '../../snapshot.ts'
 import { lineCountOf, type Logged, quoteLogged, withEvents } from '../server/helpers/logged.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
-import { configSet, keepSettings } from '../server/helpers/steps.ts'
+import { configSet, KEEP_SETTINGS } from '../server/helpers/steps.ts'
 import { BUFFER_LIMIT, bufferLimitOf, fullSyncSeconds, raiseBacklog, raiseBufferLimit } from './helpers/buffers.ts'
 import { isUnlinked, type Link, linksOf, linkState, loggedLinks, quoteLink, replicasOf } from './helpers/links.ts'
 import { beforeSync } from './helpers/only-copy.ts'
@@ -131,7 +131,7 @@ function problemOf({ server: primary, events }: Logged, links: readonly Link[]):
     remedy: [
       ...beforeSync(links),
       ...(mayOverflow ? raiseBuffers(primary, nodes) : raiseTimeout(primary, nodes)),
-      keepSettings(nodes),
+      KEEP_SETTINGS,
     ],
   }
 }

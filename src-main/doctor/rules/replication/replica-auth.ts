@@ -11,7 +11,7 @@ import { isReplyingWith } from '../server/helpers/counters.ts'
 import { quoteLogged } from '../server/helpers/logged.ts'
 import { nodeList } from '../server/helpers/node-list.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
-import { commandAt, configSet, keepSettings } from '../server/helpers/steps.ts'
+import { commandAt, configSet, KEEP_SETTINGS } from '../server/helpers/steps.ts'
 import { isUnlinked, type Link, linksOf, linkState, loggedLinks, replicasOf, toldBy } from './helpers/links.ts'
 import { type LoginFault, loginOutcome, loginUserOf, syncCommandsAt } from '../../../topology/replication/login.ts'
 import { beforeSync, emptiedPrimaries } from './helpers/only-copy.ts'
@@ -119,14 +119,14 @@ function repair(fault: LoginFault, logins: readonly Link[]): RemedyStep[] {
   if (fault === 'needless-password')
     return [
       { text: replicationRuleMessages.clearMasterauth, commands: configSet(nodes, 'masterauth', '') },
-      keepSettings(nodes),
+      KEEP_SETTINGS,
     ]
   return [
     ...(fault === 'no-user'
       ? [{ text: replicationRuleMessages.setMasteruser, commands: configSet(nodes, 'masteruser', '<user>') }]
       : []),
     { text: replicationRuleMessages.setMasterauth, commands: configSet(nodes, 'masterauth', '<password>') },
-    keepSettings(nodes),
+    KEEP_SETTINGS,
   ]
 }
 

@@ -6,7 +6,7 @@ import { replicationRuleMessages } from '../../messages/replication.ts'
 import type { Rule } from '../../rule.ts'
 import type { ServerSnapshot } from '../../snapshot.ts'
 import { copyAt } from '../cluster/helpers/members.ts'
-import { commandAt, configSet, keepSettings } from '../server/helpers/steps.ts'
+import { commandAt, configSet, KEEP_SETTINGS } from '../server/helpers/steps.ts'
 import { type Link, linksOf, linkState } from './helpers/links.ts'
 
 const SKIPPED = 'unexpected_error_replies'
@@ -77,5 +77,5 @@ function problemOf(link: Link): Problem {
 function removeCause(replica: ServerSnapshot): RemedyStep[] {
   if (replica.config?.get('replica-ignore-maxmemory') !== 'no') return [{ text: replicationRuleMessages.matchPrimary }]
   const commands = configSet([replica], 'replica-ignore-maxmemory', 'yes')
-  return [{ text: replicationRuleMessages.stopReplicaEvictions, commands }, keepSettings([replica])]
+  return [{ text: replicationRuleMessages.stopReplicaEvictions, commands }, KEEP_SETTINGS]
 }

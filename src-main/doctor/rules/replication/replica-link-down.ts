@@ -5,7 +5,7 @@ import { replicationRuleMessages } from '../../messages/replication.ts'
 import type { Rule } from '../../rule.ts'
 import { copyAt } from '../cluster/helpers/members.ts'
 import { lineCountOf, quoteLatest } from '../server/helpers/logged.ts'
-import { configSet, keepSettings } from '../server/helpers/steps.ts'
+import { configSet, KEEP_SETTINGS } from '../server/helpers/steps.ts'
 import { isUnlinked, type Link, linksOf, linkState, loggedLinks, quoteLink } from './helpers/links.ts'
 import { beforeSync } from './helpers/only-copy.ts'
 
@@ -111,7 +111,7 @@ function repairOf(link: Link): Pick<Problem, 'cause' | 'remedy'> {
           text: replicationRuleMessages.replicateWithTls,
           commands: configSet(nodes, 'tls-replication', 'yes'),
         },
-        keepSettings(nodes),
+        KEEP_SETTINGS,
       ]
     : [{ text: replicationRuleMessages.readReplicaLog(link.primary.address) }]
   return {

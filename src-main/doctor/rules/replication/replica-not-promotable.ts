@@ -10,7 +10,7 @@ import type { ServerSnapshot } from '../../snapshot.ts'
 import { isWorking } from '../cluster/helpers/members.ts'
 import { nodeList } from '../server/helpers/node-list.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
-import { configSet, keepSettings } from '../server/helpers/steps.ts'
+import { configSet, KEEP_SETTINGS } from '../server/helpers/steps.ts'
 import { toldBy } from './helpers/links.ts'
 
 const IN_CLUSTER = { name: 'cluster-replica-no-failover', barring: 'yes', allowing: 'no' }
@@ -54,7 +54,7 @@ function problemOf({ primary, replicas }: Shard, { kind, sentinels }: Deployment
       ? [{ text: replicationRuleMessages.allowPromotionLater }]
       : [
           { text: replicationRuleMessages.allowPromotion, commands: configSet(toChange, name, allowing) },
-          keepSettings(toChange),
+          KEEP_SETTINGS,
         ],
   }
 }
@@ -76,7 +76,7 @@ function barredPrimary(primary: ServerSnapshot): Problem {
     evidence: [`${primary.address} ${name}:${barring}`],
     remedy: [
       { text: replicationRuleMessages.allowPromotion, commands: configSet([primary], name, allowing) },
-      keepSettings([primary]),
+      KEEP_SETTINGS,
     ],
   }
 }

@@ -10,7 +10,7 @@ import type { Rule } from '../../rule.ts'
 import { wantedMaxmemory } from '../server/helpers/memory-limits.ts'
 import { nodeList } from '../server/helpers/node-list.ts'
 import { addressesOf, serversOf } from '../server/helpers/servers.ts'
-import { configSet, keepSettings } from '../server/helpers/steps.ts'
+import { configSet, KEEP_SETTINGS } from '../server/helpers/steps.ts'
 import { type Link, linksOf } from './helpers/links.ts'
 
 const MIN_REPLICAS = 'min-replicas-to-write'
@@ -56,7 +56,7 @@ function overLimit(links: readonly Link[]): Problem[] {
         : replicationRuleMessages.errorAfterFailover('OOM'),
       cause: replicationRuleMessages.overMaxmemory,
       evidence: replicas.map((replica) => quoteFields(replica, 'used_memory', 'maxmemory', 'maxmemory_policy')),
-      remedy: [{ text: serverRuleMessages.raiseMaxmemory, commands }, keepSettings(replicas)],
+      remedy: [{ text: serverRuleMessages.raiseMaxmemory, commands }, KEEP_SETTINGS],
     }
   })
 }
@@ -88,7 +88,7 @@ function withTooFewReplicas({ shards }: Deployment): Problem[] {
       remedy: [
         { text: isBlocked ? replicationRuleMessages.finishSwitchover : replicationRuleMessages.addReplicas },
         { text: replicationRuleMessages.acceptFewerCopies, commands, isFallback: true },
-        { ...keepSettings(replicas), isFallback: true },
+        { ...KEEP_SETTINGS, isFallback: true },
       ],
     },
   ]

@@ -7,7 +7,7 @@ import type { Rule } from '../../rule.ts'
 import type { ServerSnapshot } from '../../snapshot.ts'
 import { nodeList } from '../server/helpers/node-list.ts'
 import { addressesOf, serversOf } from '../server/helpers/servers.ts'
-import { keepSettings } from '../server/helpers/steps.ts'
+import { KEEP_SETTINGS } from '../server/helpers/steps.ts'
 import {
   BUFFER_LIMIT,
   bufferLimitOf,
@@ -101,9 +101,6 @@ function problemOf({ summary, impact, raise }: (typeof CHECKS)[number], shards: 
       ),
       quoteFields(primary, 'used_memory', 'repl_backlog_size', BUFFER_LIMIT),
     ]),
-    remedy: [
-      { text: steps[0]!.text, commands: steps.flatMap(({ commands = [] }) => commands) },
-      keepSettings(shards.flatMap(nodesOf)),
-    ],
+    remedy: [{ text: steps[0]!.text, commands: steps.flatMap(({ commands = [] }) => commands) }, KEEP_SETTINGS],
   }
 }

@@ -5,7 +5,7 @@ import type { ServerSnapshot } from '../../snapshot.ts'
 import { quoteSome } from '../cluster/helpers/evidence.ts'
 import { nodeList } from '../server/helpers/node-list.ts'
 import { addressesOf, serversOf } from '../server/helpers/servers.ts'
-import { configSet, keepSettings } from '../server/helpers/steps.ts'
+import { configSet, KEEP_SETTINGS } from '../server/helpers/steps.ts'
 
 const SETTING = 'tls-replication'
 
@@ -29,7 +29,7 @@ export const replicationTls: Rule = {
         evidence: quoteSome(plain, (server) => quoteFields(server, SETTING)),
         remedy: [
           { text: replicationRuleMessages.replicateWithTls, commands: configSet(plain, SETTING, 'yes') },
-          keepSettings(plain),
+          KEEP_SETTINGS,
         ],
       },
     ]

@@ -7,7 +7,7 @@ import { keyspaceCount } from '../server/helpers/counters.ts'
 import { nodeList } from '../server/helpers/node-list.ts'
 import { persistenceAt } from '../server/helpers/persistence.ts'
 import { addressesOf, serversOf } from '../server/helpers/servers.ts'
-import { configSet, keepSettings } from '../server/helpers/steps.ts'
+import { configSet, KEEP_SETTINGS } from '../server/helpers/steps.ts'
 import { toldBy } from './helpers/links.ts'
 
 export const restartsEmpty: Rule = {
@@ -46,7 +46,7 @@ function problemOf(shards: readonly Shard[]): Problem {
     evidence: primaries.map((primary) => quoteFields(primary, 'appendonly', 'save')),
     remedy: [
       { text: replicationRuleMessages.turnOnAof, commands: configSet(nodes, 'appendonly', 'yes') },
-      keepSettings(nodes),
+      KEEP_SETTINGS,
       ...(hasReplicas ? [{ text: replicationRuleMessages.restartAfterFailover, isFallback: true }] : []),
     ],
   }

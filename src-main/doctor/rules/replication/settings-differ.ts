@@ -11,7 +11,7 @@ import { wantedMaxmemory } from '../server/helpers/memory-limits.ts'
 import { nodeList, shortList } from '../server/helpers/node-list.ts'
 import { persistenceAt } from '../server/helpers/persistence.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
-import { configSet, keepSettings } from '../server/helpers/steps.ts'
+import { configSet, KEEP_SETTINGS } from '../server/helpers/steps.ts'
 import { type Link, replicasOf } from './helpers/links.ts'
 import { repairableLinks } from './helpers/only-copy.ts'
 
@@ -97,7 +97,7 @@ function copySettings(differences: readonly Difference[]): RemedyStep[] {
     }),
   )
   return [
-    ...(settable.length > 0 ? [...steps, keepSettings(replicasOf(settable))] : []),
+    ...(settable.length > 0 ? [...steps, KEEP_SETTINGS] : []),
     ...(settable.length < differences.length ? [{ text: replicationRuleMessages.restartForDatabases }] : []),
   ]
 }

@@ -4,7 +4,7 @@ import type { Rule } from '../../rule.ts'
 import { quoteSome } from '../cluster/helpers/evidence.ts'
 import { nodeList } from '../server/helpers/node-list.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
-import { configSet, keepSettings } from '../server/helpers/steps.ts'
+import { configSet, KEEP_SETTINGS } from '../server/helpers/steps.ts'
 import { type Link, linksOf, replicasOf } from './helpers/links.ts'
 
 const [TIMEOUT, PERIOD] = ['repl-timeout', 'repl-ping-replica-period']
@@ -39,7 +39,7 @@ export const shortReplTimeout: Rule = {
           quoteFields(replica, TIMEOUT),
           quoteFields(primary, PERIOD),
         ]),
-        remedy: [{ text: replicationRuleMessages.outlastPings, commands }, keepSettings(replicas)],
+        remedy: [{ text: replicationRuleMessages.outlastPings, commands }, KEEP_SETTINGS],
       },
     ]
   },

@@ -27,8 +27,7 @@ function problemsOf({ name, views: all, dataNodes }: Group, { members }: Deploym
   ).length
   const views = all.filter(
     ({ sentinel, primary, replicas }) =>
-      !sentinel.refused?.includes('SENTINEL MASTERS') &&
-      (numberAt(primary, 'num-slaves') ?? 0) > replicas.length + foundCount,
+      sentinel.groups !== undefined && (numberAt(primary, 'num-slaves') ?? 0) > replicas.length + foundCount,
   )
   if (views.length === 0) return []
   return [

@@ -7,7 +7,7 @@ import type { ServerSnapshot } from '../../snapshot.ts'
 import { type Logged, quoteLogged, withEvents } from './helpers/logged.ts'
 import { nodeList } from './helpers/node-list.ts'
 import { addressesOf } from './helpers/servers.ts'
-import { commandAt, configSet, keepSettings, MB } from './helpers/steps.ts'
+import { commandAt, configSet, KEEP_SETTINGS, MB } from './helpers/steps.ts'
 
 const LIMIT = 'cluster-link-sendbuf-limit'
 const DROPS = 'total_cluster_links_buffer_limit_exceeded'
@@ -65,10 +65,7 @@ function problemOf(found: readonly Logged[]): Problem {
       { text: serverRuleMessages.findSlowLink, commands: commandAt(servers.slice(0, 1), 'CLUSTER', 'LINKS') },
       { text: serverRuleMessages.shardPubSub },
       ...(unlimited.length > 0
-        ? [
-            { text: serverRuleMessages.limitBus, commands: configSet(unlimited, LIMIT, '<size>') },
-            keepSettings(unlimited),
-          ]
+        ? [{ text: serverRuleMessages.limitBus, commands: configSet(unlimited, LIMIT, '<size>') }, KEEP_SETTINGS]
         : []),
     ],
   }

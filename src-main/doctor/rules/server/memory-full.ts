@@ -12,7 +12,7 @@ import { isReplyingWith, keyspaceCount, NEARLY_FULL_SHARE, raisedLimitBytes, use
 import { beforeWrites } from './helpers/disk-errors.ts'
 import { canEvict, canGrow, isInImportMode, wantedMaxmemory } from './helpers/memory-limits.ts'
 import { dataServers, isReplica } from './helpers/servers.ts'
-import { configSet, keepSettings, MB, megabytes } from './helpers/steps.ts'
+import { configSet, KEEP_SETTINGS, MB, megabytes } from './helpers/steps.ts'
 
 /** A full node drops just below its limit whenever a client's buffers are freed. */
 const HOVER_SHARE = 0.02
@@ -112,7 +112,7 @@ function raiseLimit(server: ServerSnapshot, room: Room, deployment: Deployment):
   })
   return [
     { text: serverRuleMessages.raiseMaxmemory, commands },
-    keepSettings(nodes),
+    KEEP_SETTINGS,
     { text: serverRuleMessages.storeLess, isFallback: true },
   ]
 }

@@ -11,7 +11,7 @@ import { quoteSome } from '../cluster/helpers/evidence.ts'
 import { type FailureTimeout, failureTimeouts, TIMEOUT_SETTINGS } from './helpers/failure-timeout.ts'
 import { shortList } from './helpers/node-list.ts'
 import { addressesOf, dataServers } from './helpers/servers.ts'
-import { configSet, keepSettings } from './helpers/steps.ts'
+import { configSet, KEEP_SETTINGS } from './helpers/steps.ts'
 
 const DAY_MS = 86_400_000
 /** By the slow command or event. Lazy eviction is no remedy: the server then evicts far more keys than it needs to. */
@@ -109,7 +109,7 @@ function freeLazily(stalls: readonly Stall[], servers: readonly ServerSnapshot[]
       'yes',
     ),
   )
-  return commands.length === 0 ? [] : [{ text: logMessages.freeLazily, commands }, keepSettings(servers)]
+  return commands.length === 0 ? [] : [{ text: logMessages.freeLazily, commands }, KEEP_SETTINGS]
 }
 
 function logged(deployment: Deployment): Problem[] {

@@ -58,7 +58,7 @@ describe('a server', () => {
 
   it.each([
     [{ config_file: '' }, ['SET']],
-    [{ config_file: '/etc/redis.conf' }, ['SET', 'REWRITE']],
+    [{ config_file: '/etc/redis.conf' }, ['SET']],
     [{ total_system_memory: 12e8 }, []],
   ])('that is full with %j gets only commands that can work', (info, expected) => {
     const [{ remedy }] = check({ ...FULL, ...info })

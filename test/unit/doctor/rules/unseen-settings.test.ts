@@ -61,20 +61,6 @@ it('knows that Valkey 9.1 cannot send expiring hash fields to Valkey 8', () => {
 })
 
 it.each([
-  [{}, true],
-  [{ modules: { vectorset: 1 } }, true],
-  [{ modules: { search: 1 } }, false],
-  [{ users: { default: 'on', app: 'on' } }, false],
-  [{ users: { default: 'on', app: 'on' }, config: { aclfile: 'users.acl' } }, true],
-])('rewrites the file of a server with %j: %s', (parts, isRewritten) => {
-  const info = { role: 'master', config_file: '/redis.conf', used_memory: 2e7, maxmemory: 2e7 }
-  const { remedy } = findingsOf(snapshot([server('db-a:1', { info, ...parts })])).find(
-    ({ rule }) => rule === 'memory-full',
-  )!
-  expect(remedy.flatMap(({ shell }) => shell).some((line) => line.includes('REWRITE'))).toBe(isRewritten)
-})
-
-it.each([
   ['memory-full', { used_memory: 2e7, maxmemory: 2e7 }],
   ['min-replicas', { min_slaves_good_slaves: 0 }],
 ])('holds the remedy for %s at a primary whose replica may have taken over', (name, info) => {

@@ -2,7 +2,7 @@ import { numberAt } from '../../../fields.ts'
 import type { RemedyStep } from '../../../finding.ts'
 import { serverRuleMessages } from '../../../messages/server.ts'
 import type { ServerSnapshot } from '../../../snapshot.ts'
-import { commandAt, configSet, keepSettings } from './steps.ts'
+import { commandAt, configSet, KEEP_SETTINGS } from './steps.ts'
 
 export function clientLimitOf({ info, config }: ServerSnapshot): number | undefined {
   return numberAt(info, 'maxclients') ?? numberAt(config, 'maxclients')
@@ -19,7 +19,7 @@ export function makeRoomForClients(server: ServerSnapshot): RemedyStep[] {
   const wanted = limit === undefined ? '<count>' : String(2 * Math.max(limit, connectionCountOf(server)))
   return [
     { text: serverRuleMessages.raiseMaxclients, commands: configSet([server], 'maxclients', wanted) },
-    keepSettings([server]),
+    KEEP_SETTINGS,
     { text: serverRuleMessages.findClients, commands: commandAt([server], 'CLIENT', 'LIST') },
   ]
 }

@@ -6,7 +6,7 @@ import { logMessages } from '../../../messages/log.ts'
 import type { Fields, ServerSnapshot } from '../../../snapshot.ts'
 import { type Group, groupsOf } from '../../sentinel/helpers/groups.ts'
 import { dataServers } from './servers.ts'
-import { commandAt, configSet, keepSettings } from './steps.ts'
+import { commandAt, configSet, KEEP_SETTINGS } from './steps.ts'
 
 export const TIMEOUT_SETTINGS = { cluster: 'cluster-node-timeout', sentinel: 'down-after-milliseconds' }
 const DEFAULTS_MS = { cluster: 15_000, sentinel: 30_000 }
@@ -45,7 +45,7 @@ function ofCluster(servers: readonly ServerSnapshot[]): FailureTimeout {
       const lower = servers.filter(({ config }) => (numberAt(config, setting) ?? Infinity) < limitMs)
       return [
         { text: logMessages.raiseTimeout(setting), commands: configSet(lower, setting, String(limitMs)) },
-        keepSettings(lower),
+        KEEP_SETTINGS,
       ]
     },
   }
