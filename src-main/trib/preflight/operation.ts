@@ -25,6 +25,7 @@ import { changesTopology, refuseUnwritableNodesFiles } from './nodes-file.ts'
 import { refuseOpenSlots } from './open-slots.ts'
 import { mayEndangerCopies, refuseEndangeredCopies } from './replica-copies.ts'
 import { refuseUnsafeReplicaMoves } from './replica-moves.ts'
+import { refuseServingPrimary } from './serving-primary.ts'
 
 const TURN_MS = 600_000
 const POLL_MS = 100
@@ -54,6 +55,10 @@ export async function preflightOperation(
           context.nodes.members.map(({ nodeId }) => nodeId),
         )
       : []
+  // The step checks this too, but its refusal leaves an unfinished operation.
+  const [first] = plan.steps
+  if (past === undefined && first?.do === 'failover' && first.onlyIfDown)
+    await refuseServingPrimary(await context.nodes.get(first.nodeId), context.access)
   await refuseEndangeredCopies(left, members, past === undefined)
   refuseChangedSlots(
     plan,

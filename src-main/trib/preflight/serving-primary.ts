@@ -1,8 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { infoFields } from '../../client/replies/info.ts'
 import type { NodeAccess } from '../../client/target.ts'
+import type { Message } from '../../shared/message.ts'
+import { type Copy, hasAllWrites } from '../../topology/replication/sync-loss.ts'
 import { loadPrimaryOf } from '../cluster-view.ts'
 import { keyCountOf } from '../databases.ts'
+import { infoOf } from '../import/live/info-of.ts'
 import { stepMessages } from '../messages/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -17,17 +19,25 @@ const ANSWER_MS = 3000
  * @throws TribRefusal, ConnectFailure
  */
 export async function refuseServingPrimary(replica: TribNode, access: NodeAccess): Promise<void> {
-  const name = await Promise.race([servingPrimaryOf(replica, access), delay(ANSWER_MS, undefined, { ref: false })])
-  if (name !== undefined) throw new TribRefusal('BAD_PLAN', [stepMessages.primaryServes(name, replica.name)])
+  const reason = await Promise.race([objectionTo(replica, access), delay(ANSWER_MS, undefined, { ref: false })])
+  if (reason !== undefined) throw new TribRefusal('BAD_PLAN', [reason])
 }
 
-async function servingPrimaryOf(replica: TribNode, access: NodeAccess): Promise<string | undefined> {
+async function objectionTo(replica: TribNode, access: NodeAccess): Promise<Message | undefined> {
   const primary = await loadPrimaryOf(replica, access)
   if (primary === undefined) return undefined
-  const { node } = primary
-  const isServing = await unlessGone(async () => {
-    const state = infoFields(await node.send(['CLUSTER', 'INFO'])).get('cluster_state')
-    return state === 'ok' && primary.myself.slotRanges.length > 0 && (await keyCountOf(node)) > 0
+  const { node, myself, info } = primary
+  return unlessGone(async () => {
+    const copy = await copyOf(node)
+    if (myself.slotRanges.length === 0 || copy.keyCount === 0) return undefined
+    if (info.get('cluster_state') === 'ok') return stepMessages.primaryServes(node.name, replica.name)
+    // It may have served until a moment ago, or have loaded writes that the replica never got.
+    return hasAllWrites(await copyOf(replica), copy)
+      ? undefined
+      : stepMessages.primaryMayBeAhead(node.name, replica.name)
   }).finally(() => node.close())
-  return isServing ? node.name : undefined
+}
+
+async function copyOf(node: TribNode): Promise<Copy> {
+  return { info: await infoOf(node, 'default'), keyCount: await keyCountOf(node) }
 }

@@ -69,7 +69,7 @@ describeKinds((kind) => {
 
   it('forces no failover once the primary is back and serves clients', async () => {
     const { nodes, restart } = await startCluster(kind, { timeoutMs: 4000 })
-    const [before, b, , replica] = nodes
+    const [before, b, c, replica] = nodes
     await replica.call('config', 'set', 'cluster-replica-no-failover', 'yes')
     await before.call('save')
     await before.crash()
@@ -82,6 +82,9 @@ describeKinds((kind) => {
       'later',
       expect.stringMatching(/^slave/),
     ])
+    await c.crash()
+    await until('it stops serving', async () => (await primary.text('cluster', 'info')).includes('state:fail'))
+    await expect(applyRemedy(finding)).rejects.toThrow('is up, and may have writes')
   })
 
   it.skipIf(kind === 'redis-6.2')('finds a node that gives clients the port of another', async () => {

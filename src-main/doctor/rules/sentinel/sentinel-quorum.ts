@@ -1,11 +1,12 @@
 import { greatest } from '../../../shared/extremes.ts'
+import { majorityOf } from '../../../trib/plan/placement/outage.ts'
 import type { Problem } from '../../finding.ts'
 import { sentinelRuleMessages } from '../../messages/sentinel.ts'
 import type { Rule } from '../../rule.ts'
 import { quoteSome } from '../cluster/helpers/evidence.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
 import { commandAt } from '../server/helpers/steps.ts'
-import { blocksFailover, type Group, groupsOf, majorityOf } from './helpers/groups.ts'
+import { blocksFailover, type Group, groupsOf } from './helpers/groups.ts'
 import { quoteRow } from './helpers/rows.ts'
 
 export const sentinelQuorum: Rule = {

@@ -1,5 +1,6 @@
 import { fieldsOf } from '../../../../metrics/tables/survey.ts'
 import { parseAddress } from '../../../../shared/address.ts'
+import { majorityOf } from '../../../../trib/plan/placement/outage.ts'
 import type { Deployment } from '../../../deployment.ts'
 import { numberAt } from '../../../fields.ts'
 import type { Problem } from '../../../finding.ts'
@@ -57,10 +58,6 @@ export function groupsOf({ servers, sentinels }: Deployment): Group[] {
 
 export function isInTilt({ info }: ServerSnapshot): boolean {
   return info?.get('sentinel_tilt') === '1'
-}
-
-export function majorityOf(count: number): number {
-  return Math.floor(count / 2) + 1
 }
 
 /** As SENTINEL CKQUORUM counts them. Undefined without the output of SENTINEL SENTINELS. */
