@@ -63,7 +63,7 @@ export function placementOf(deployment: Deployment): Placement {
 
 /**
  * The replicas that have not synced since their start, and may be preferred to all that have. Sentinels go by priority first.
- * After that, as in a cluster, the higher offset wins.
+ * After that, as in a cluster, the higher offset wins, even one that a snapshot has kept from another history.
  */
 export function unsyncedWinners(
   { primary, replicas, watch }: WatchedShard,
@@ -75,7 +75,10 @@ export function unsyncedWinners(
     linkDownSeconds(each) === Infinity ? 'unsynced' : 'synced',
   )
   const priorityOf = ({ server }: Member): number => (watch ? (numberAt(server?.info, 'slave_priority') ?? 100) : 0)
-  return unsynced.filter((one) => synced.every((other) => priorityOf(one) < priorityOf(other)))
+  const offsetOf = ({ server }: Member): number => numberAt(server?.info, 'slave_repl_offset') ?? 0
+  const beats = (one: Member, other: Member): boolean =>
+    (priorityOf(other) - priorityOf(one) || (other.server ? offsetOf(one) - offsetOf(other) : 0)) > 0
+  return unsynced.filter((one) => synced.every((other) => beats(one, other)))
 }
 
 /** Why the user's hosts and zones are refused, if one of them names no node. */

@@ -106,6 +106,8 @@ export const EVENT_PATTERNS = {
     /I\/O error (?:trying to sync with|reading bulk count from) (?:MASTER|PRIMARY)/,
     /(?<detail>Timeout) receiving bulk data from (?:MASTER|PRIMARY)/,
     /Failed trying to load the (?:MASTER|PRIMARY) synchronization DB/,
+    /Aborting dual channel sync/,
+    /WARNING: Receiving inline protocol from (?:master|primary)/,
   ],
   'sync-write-failed': [
     /(?:Opening the temp file|Write error or short write writing to the DB dump file) needed for \w+ <-> \w+ synchronization: (?<detail>[\w /-]+)/,
@@ -147,6 +149,10 @@ export const EVENT_PATTERNS = {
   'id-mismatch': [/PONG contains mismatching sender ID\. About node (?<nodeId>\w+)/],
   'bus-buffer-exceeded': [
     /Freeing cluster link\(\w+ node (?<nodeId>\w*).{0,200} due to exceeding send buffer memory limit/,
+  ],
+  'slot-keys-deleted': [
+    /I have keys for slot \d+, but the slot is assigned to another node\. Deleting keys in the slot/,
+    /I am importing keys from node .{1,400} Deleting keys in the slot/,
   ],
   'cluster-down': [/Cluster state changed: fail/],
   'cluster-ok': [/Cluster state changed: ok/],

@@ -36,6 +36,7 @@ const TEXTS: Partial<Record<LogEventKind, Message | ((subject: string) => Messag
   'replica-buffer-exceeded': logMessages.replicaBufferExceeded,
   'replica-lost': logMessages.replicaLost,
   'new-identity': logMessages.newIdentity,
+  'slot-keys-deleted': logMessages.slotKeysDeleted,
   'hard-reset': logMessages.newIdentity,
   'corrupt-nodes-conf': logMessages.corruptNodesConf,
   'address-updated': logMessages.addressUpdated,

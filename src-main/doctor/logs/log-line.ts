@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { asciiTrim } from '../../shared/ascii.ts'
 import { anyOf } from '../../shared/text-patterns.ts'
 import type { LogRole } from './log-data.ts'
-import { ANY_TIME, headerTime, type LogTime, timeIn } from './log-time.ts'
+import { ANY_TIME, headerTime, type LogTime, monthName, timeIn } from './log-time.ts'
 import { memoized } from './memoized.ts'
 
 export interface LogLine {
@@ -34,6 +34,8 @@ const ROLES = new Map<string | undefined, LogRole>([
 ])
 
 const HEADER = new RegExp(String.raw`(?:(\d{1,7}):([MSCX])|\[(\d{1,7})\]) (${ANY_TIME}) \\?([-.*#])(?: +|$)`)
+/** klog's time in place of the server's own. */
+const KLOG_HEADER = /^(?:\d+ +)?[IWEF](\d\d)(\d\d) (\d\d:\d\d:\d\d\.\d{3})\d* .{0,60}?\b(\d{1,7}):([MSCX]) /
 const SIGNAL_HEADER = /\[?\d{1,7}(?::signal-handler| \| signal handler\]) \(\d{1,11}\) /
 const LOGFMT = /pid=(\d{1,7}) role=([\w/]+) timestamp="([^"]*)" level=(\w+) message="([^"]*)/
 const JSON_TEXT = /"(?:log|message|MESSAGE|msg)": ?"((?:[^"\\]|\\.)*)/
@@ -63,6 +65,7 @@ export function parseLogLine(raw: string): LogLine {
   return (
     fromJson(line) ??
     fromLegacy(line) ??
+    fromKlog(line) ??
     fromLogfmt(line) ??
     fromSignalHandler(line) ??
     withoutHeader(line.replace(CITATION, ''))
@@ -81,6 +84,13 @@ function fromLegacy(line: string): LogLine | undefined {
     time: headerTime(match[4]!),
     message: line.slice(match.index + match[0].length),
   }
+}
+
+function fromKlog(line: string): LogLine | undefined {
+  const match = KLOG_HEADER.exec(line)
+  if (match === null) return undefined
+  const [header, month, day, clock, pid, role] = match
+  return structured('', [pid, role, `${day} ${monthName(Number(month))} ${clock}`, '', line.slice(header.length)])
 }
 
 /** Its time is UTC, where the lines around it have local time. So it is not used. */

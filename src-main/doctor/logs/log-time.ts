@@ -45,6 +45,11 @@ function digitsAt(text: string, start: number, count: number): number {
   return value
 }
 
+/** January is 1. */
+export function monthName(month: number): string {
+  return MONTHS.slice(3 * month - 3, 3 * month)
+}
+
 export function addYears(atMs: number, years: number): number {
   if (years === 0) return atMs
   const date = new Date(atMs)

@@ -102,6 +102,9 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
   knownTo: (node: string, count: number, viewCount: number) => `${node} is in ${count} of ${viewCount} views.`,
   tellOwners: 'If they do and still disagree about slots, tell them the owners.',
 
+  emptySuccessor: (node: string) => `${node} has taken over, and has no keys, unlike most other primaries.`,
+  emptySuccessorCause: 'Probably it was elected without its shard’s data. Hash tags can leave a shard empty too.',
+
   noReplica: (nodes: string, count: number) => `${nodes} ${count === 1 ? 'has' : 'have'} no working replica.`,
   noReplicaInText: 'The text lists no replicas; it may be incomplete.',
   noReplicaImpact:

@@ -45,6 +45,12 @@ export const logRuleMessages = defineMessages('logRule', {
     'If the repair needs a restart, first write the current primary into the file, and let a replica take over from a primary. Restart one process at a time.',
   makeWritable:
     'Let the server’s user write to the file and its directory, and check the free space. In a container, mount a writable directory that holds the file. A ConfigMap is read-only, so copy the file out of it.',
+  deletedKeys: (nodes: string) => `${nodes} deleted keys in slots that another node serves.`,
+  keysMayBeMissing: 'Keys may be missing, although all slots are served.',
+  deletedKeysCause:
+    'It started or took over with another shard’s data, as after a swap of addresses, or with files from before a reshard.',
+  restoreMissing:
+    'Check whether your application misses keys. If so, start no stopped node of this shard before you have copied its files: they may be the last copy. trib restore adds the missing keys from an RDB file or a backup.',
   saveAgain: 'Then put a server’s present role and settings into its file, or send SENTINEL FLUSHCONFIG to a sentinel.',
   handshakesFail: (nodes: string) => `TLS handshakes have failed at ${nodes}.`,
   handshakeImpact: 'Those clients, replicas or cluster nodes cannot connect.',

@@ -26,6 +26,7 @@ export const logMessages = defineMessages('log', {
   backlogExceeded: 'The backlog was too small for a partial resync.',
   replicaBufferExceeded: 'Disconnected a replica whose output buffer was full.',
   replicaLost: 'Lost the link to a replica.',
+  slotKeysDeleted: 'Deleted its keys in a slot that another node serves.',
   newIdentity: 'Took a new node id.',
   corruptNodesConf: 'Could not read its nodes.conf.',
   addressUpdated: (node: string) => `Learned a new address of ${node}.`,

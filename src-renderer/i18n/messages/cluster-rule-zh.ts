@@ -85,6 +85,8 @@ export const clusterRuleZh: Translations['clusterRule'] = {
   knownTo: (node, count, viewCount) => `${node} 出现在 ${viewCount} 个视图中的 ${count} 个里。`,
   tellOwners: '如果可达但对槽的看法仍不一致，请告知它们槽的所属节点。',
 
+  emptySuccessor: (node) => `${node} 已接替为主节点，但与多数其他主节点不同，它没有任何键。`,
+  emptySuccessorCause: '它当选时可能没有本分片的数据。哈希标签也可能使某个分片为空。',
   noReplica: (nodes) => `${nodes} 没有可用的副本。`,
   noReplicaInText: '文本中没有列出副本；文本可能不完整。',
   noReplicaImpact: '暂无影响。如果这样的主节点发生故障，它的槽在其恢复前不可用，未保存的数据会丢失。',

@@ -36,6 +36,11 @@ export const logRuleZh: Translations['logRule'] = {
   beforeRestart: '如果修复需要重启，请先把当前主节点写入文件；若要重启的是主节点，先让副本接管。每次只重启一个进程。',
   makeWritable:
     '让服务器的用户可以写入该文件及其目录，并检查剩余空间。在容器中，请挂载包含该文件的可写目录。ConfigMap 是只读的，需要把文件复制出来。',
+  deletedKeys: (nodes) => `${nodes} 删除了由其他节点负责的槽中的键。`,
+  keysMayBeMissing: '虽然所有槽都有节点负责，仍可能有键丢失。',
+  deletedKeysCause: '它启动或接替时带着其他分片的数据（例如地址互换之后），或使用了重新分片之前的文件。',
+  restoreMissing:
+    '请检查应用是否缺少键。如果缺少，在复制文件之前不要启动该分片已停止的节点：那些文件可能是最后一份数据。trib restore 可从 RDB 文件或备份中补回缺少的键。',
   saveAgain: '然后把服务器当前的角色和设置写入其配置文件，或向哨兵发送 SENTINEL FLUSHCONFIG。',
   handshakesFail: (nodes) => `${nodes} 上的 TLS 握手失败。`,
   handshakeImpact: '相关的客户端、副本或集群节点无法连接。',

@@ -26,6 +26,7 @@ export const logZh: Translations['log'] = {
   backlogExceeded: '积压缓冲区太小，无法部分重同步。',
   replicaBufferExceeded: '断开了输出缓冲区已满的副本。',
   replicaLost: '与一个副本的连接断开。',
+  slotKeysDeleted: '删除了由其他节点负责的槽中的键。',
   newIdentity: '使用了新的节点 ID。',
   corruptNodesConf: '无法读取 nodes.conf。',
   addressUpdated: (node) => `得知 ${node} 的新地址。`,

@@ -1,3 +1,5 @@
+import { rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, it, onTestFinished } from 'vitest'
 import { applyRemedy, diagnoseLive } from '../../tools/support/doctor.ts'
@@ -55,6 +57,18 @@ describeKinds((kind) => {
     await applyRemedy(finding, { fallback: true })
     await expectCured('stale-replica', [b, c, replica])
     expect(await replica.call('get', '{b}0')).toBe('1')
+  })
+
+  it('finds a replica that was elected without keys', async () => {
+    const { nodes, restart } = await startCluster(kind)
+    const [a, b, c, before] = nodes
+    await Promise.all([before.crash(), a.crash()])
+    rmSync(join(before.folder, 'dump.rdb'), { force: true })
+    const replica = await restart(before)
+    await untilFlagged([b, c, replica], a)
+    await replica.call('config', 'set', 'cluster-replica-validity-factor', 0)
+    await untilInfo(replica, 'role:master')
+    expect((await found('empty-successor', [b, c, replica])).nodes).toEqual([at(replica)])
   })
 
   it('finds a dead primary before any node has flagged it', async () => {

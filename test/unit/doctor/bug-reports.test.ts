@@ -13,13 +13,29 @@ async function found(text: string): Promise<string[]> {
 }
 
 describe('cited log lines', () => {
-  it.each(['"%"', '" %"', '3. “%”', '- `%`', '**%**', '12:00:00.000 * %', '7:M 01 Mar 12:00:00.000 \\* %'])(
-    'reads %s',
-    async (form) => {
-      const findings = findingsOf(await read(form.replace('%', 'Asynchronous AOF fsync is taking too long')))
-      expect(findings).toMatchObject([{ rule: 'stalled-primary', nodes: ['paste'] }])
-    },
-  )
+  it.each([
+    '"%"',
+    '" %"',
+    '3. “%”',
+    '- `%`',
+    '**%**',
+    '61 I0301 12:00:00.000123   1 main.go:9] 7:M %',
+    '12:00:00.000 * %',
+    '7:M 01 Mar 12:00:00.000 \\* %',
+  ])('reads %s', async (form) => {
+    const findings = findingsOf(await read(form.replace('%', 'Asynchronous AOF fsync is taking too long')))
+    expect(findings).toMatchObject([{ rule: 'stalled-primary', nodes: ['paste'] }])
+  })
+
+  it('takes an aborted dual channel sync for a failed one', async () => {
+    expect(await found('* Aborting dual channel sync')).toEqual(['warning replica-link-down'])
+  })
+
+  it('tells of keys that Valkey has deleted, and not of those that Redis keeps', async () => {
+    const line = 'I have keys for slot 5, but the slot is assigned to another node.'
+    expect(await found(logOf(`${line} Deleting keys in the slot.`))).toEqual(['warning keys-deleted'])
+    expect(await found(logOf(`${line} Setting it to importing state.`))).toEqual([])
+  })
 
   it('does not read a message within a sentence', async () => {
     expect(await found(`We never saw "Background saving error".\n${nodes()}`)).toEqual([])

@@ -3,6 +3,7 @@ import { chainedReplica } from './chained-replica.ts'
 import { clusterDown } from './cluster-down.ts'
 import { clusterNotCreated } from './cluster-not-created.ts'
 import { corruptNodesConf } from './corrupt-nodes-conf.ts'
+import { emptySuccessor } from './empty-successor.ts'
 import { failoverRunning } from './failover-running.ts'
 import { mergedClusters } from './merged-clusters.ts'
 import { noMajority } from './no-majority.ts'
@@ -37,6 +38,7 @@ export const CLUSTER_RULES: readonly Rule[] = [
   nodeUnreachable,
   slotsOpen,
   viewsDiffer,
+  emptySuccessor,
   noReplica,
   tooFewPrimaries,
   noSlots,

@@ -2,6 +2,7 @@ import type { Rule } from '../../rule.ts'
 import { configNotSaved } from './config-not-saved.ts'
 import { downInLog } from './down-in-log.ts'
 import { failoverFailed } from './failover-failed.ts'
+import { keysDeleted } from './keys-deleted.ts'
 import { logFailures } from './log-failures.ts'
 import { peersDownInLog } from './peers-down-in-log.ts'
 import { startRefused } from './start-refused.ts'
@@ -16,5 +17,6 @@ export const LOG_RULES: readonly Rule[] = [
   failoverFailed,
   downInLog,
   peersDownInLog,
+  keysDeleted,
   logFailures,
 ]

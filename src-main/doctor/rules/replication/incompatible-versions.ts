@@ -42,7 +42,9 @@ export const incompatibleVersions: Rule = {
 
 /** A server logs the same of its own file when it starts. Old logs and quoted messages do not tell the role. */
 function isOfSync({ role, log }: LoggedEvent): boolean {
-  return role === undefined ? log.events.some(({ kind }) => kind === 'sync-failed') : role === 'replica'
+  return role === undefined
+    ? log.events.some(({ kind }) => kind === 'sync-failed' || kind === 'made-replica')
+    : role === 'replica'
 }
 
 export function quoteVersions({ replica, primary }: Link): string {

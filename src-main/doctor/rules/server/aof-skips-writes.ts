@@ -40,7 +40,9 @@ export function wouldSkipWrites(server: ServerSnapshot): boolean {
   const isAffected = valkey === undefined ? redis >= FIRST_AFFECTED && redis < FIXED_REDIS : valkey < FIXED_VALKEY
   if (!isAffected || !users?.has('default') || info?.get('server_name') === 'slotscope') return false
   const rules = rulesOf(server, 'default')
-  return !rules.includes('~*') || !rules.findLast((rule) => /^[+-]@(all|write)$/.test(rule))?.startsWith('+')
+  // Most categories hold writes: @dangerous has SORT and RESTORE.
+  const last = rules.findLast((rule) => /^(\+@(all|write)$|-@(?!(admin|pubsub|read)$))/.test(rule))
+  return !rules.includes('~*') || !last?.startsWith('+')
 }
 
 function hasSkipped({ server, events }: Logged): boolean {

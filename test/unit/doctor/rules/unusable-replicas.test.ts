@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest'
-import { findingsOf } from '../../../tools/support/snapshots.ts'
+import { wouldSkipWrites } from '../../../../src-main/doctor/rules/server/aof-skips-writes.ts'
+import { unsyncedWinners } from '../../../../src-main/doctor/placement.ts'
+import { findingsOf, server } from '../../../tools/support/snapshots.ts'
 import { idOf, info, nodes, read, REDIS_CONF, SENTINEL_CONF } from '../text/samples.ts'
 
 const found = async (name: string, text: Parameters<typeof read>[0]) =>
@@ -44,4 +46,24 @@ it('finds a renamed command that a sentinel does not know, and keeps its new nam
 it('notes a primary that alone in its shard is barred from failovers', async () => {
   const [finding] = await found('replica-not-promotable', nodes().replace('myself,master', '$&,nofailover'))
   expect([finding.severity, finding.nodes]).toEqual(['info', ['10.0.0.1:6379']])
+})
+
+it.each([
+  [900, 1],
+  [100, 0],
+])('counts on a replica from an old snapshot with offset %i beating one with 500: %i', (offset, count) => {
+  const replica = (fields) => ({ canTakeOver: true, server: server('a:1', { info: fields }) })
+  const replicas = [
+    replica({ slave_repl_offset: 500 }),
+    replica({ slave_repl_offset: offset, master_link_down_since_seconds: -1 }),
+  ]
+  expect(unsyncedWinners({ primary: {}, replicas, watch: {} })).toHaveLength(count)
+})
+
+it.each([
+  ['-@dangerous', true],
+  ['-@admin', false],
+])('judges whether a default user with %s skips writes of an append-only file', (rule, isSkipping) => {
+  const parts = { info: { redis_version: '7.4.0' }, users: { default: `on ~* +@all ${rule}` } }
+  expect(wouldSkipWrites(server('a:1', parts))).toBe(isSkipping)
 })
