@@ -1,5 +1,5 @@
 import { deploymentOf } from './deployment.ts'
-import type { Diagnosis, Finding, FindingStep, RemedyStep } from './finding.ts'
+import type { Diagnosis, Finding, FindingStep, Problem, RemedyStep } from './finding.ts'
 import { groupByCause } from './grouping.ts'
 import { doctorMessages } from './messages/doctor.ts'
 import type { Rule } from './rule.ts'
@@ -24,7 +24,11 @@ export function diagnose(snapshot: Snapshot, rules: readonly Rule[] = RULES, log
   const isChanging = found.some(({ rule }) => rule.defersRemedies)
   const conflict = found.find(({ rule }) => rule.holdsOtherRemedies)?.rule
   const findings = found.map(({ rule, problem }): Finding => {
-    const steps = afterConflict(safeguards.remedyOf(problem, rule), rule.holdsOtherRemedies ? undefined : conflict)
+    const steps = afterConflict(
+      safeguards.remedyOf(problem, rule),
+      problem,
+      rule.holdsOtherRemedies ? undefined : conflict,
+    )
     const canWait = problem.severity !== 'error' && steps.some(({ isRoutine }) => isRoutine)
     const remedy = (isChanging && canWait ? [WAIT] : steps)
       .map((step) => (step.plan && !step.seed ? { ...step, seed: workingAddress(deployment, problem.nodes) } : step))
@@ -53,10 +57,10 @@ function commentedOut(step: FindingStep): FindingStep {
   return { ...step, shell: step.shell.map((line) => (line.startsWith('#') ? line : `# ${line}`)) }
 }
 
-/** The steps before the backup only prevent a loss, and a remedy without a backup cannot affect data. */
-function afterConflict(steps: RemedyStep[], conflict: Rule | undefined): RemedyStep[] {
+/** The steps before the backup only prevent a loss. A remedy without a backup cannot affect data, unless it lets a server accept writes. */
+function afterConflict(steps: RemedyStep[], { mark }: Problem, conflict: Rule | undefined): RemedyStep[] {
   const backupAt = steps.findIndex(({ isRoutine }) => isRoutine)
-  if (conflict === undefined || backupAt < 0) return steps
+  if (conflict === undefined || (backupAt < 0 && mark !== 'refuses-writes')) return steps
   return steps.toSpliced(backupAt + 1, 0, { text: doctorMessages.conflictFirst(conflict.name), needsDecision: true })
 }
 

@@ -6,7 +6,7 @@ import type { Deployment } from './deployment.ts'
 import { numberAt } from './fields.ts'
 import type { Member } from './member.ts'
 import { addressIn } from './replication-members.ts'
-import { keyCountOf, linkDownSeconds } from './rules/cluster/helpers/members.ts'
+import { keyCountOf, linkDownSeconds, openSlotsOf } from './rules/cluster/helpers/members.ts'
 import { isUnanswered } from './rules/membership/helpers/bus.ts'
 import { strangersIn } from './rules/membership/helpers/strangers.ts'
 import { withForeignKeys } from './rules/replication/helpers/links.ts'
@@ -28,6 +28,8 @@ export interface Placement {
   readonly nodes: readonly PlacedServer[]
   /** In a cluster, those with slots. */
   readonly shards: readonly WatchedShard[]
+  /** Those that are getting their first slot. They have keys, but no vote, and are not replaced. */
+  readonly importers: readonly WatchedShard[]
 }
 
 type Locate = (node: NamedNode, server?: ServerSnapshot) => Pick<PlacedServer, 'ip' | 'host' | 'zone'>
@@ -49,16 +51,20 @@ export function placementOf(deployment: Deployment): Placement {
   )
   // A node that has lost its nodes.conf claims the slots of its keys, but neither serves nor votes.
   const strangers = new Set(strangersIn(deployment))
-  const shards = deployment.shards
+  const serves = (primary: Member): boolean => deployment.kind !== 'cluster' || primary.slotRanges.length > 0
+  const all = deployment.shards
     .filter(({ primary }) => !strangers.has(primary))
-    .filter(({ primary }) => deployment.kind !== 'cluster' || primary.slotRanges.length > 0)
+    .filter(({ primary }) => serves(primary) || openSlotsOf(primary).length > 0)
     .map(({ primary, replicas }) => ({
       primary: members.get(primary.id)!,
       replicas: replicas.map(({ id }) => members.get(id)!),
       watch: watchOf(primary, deployment, locate),
     }))
+  const { shards = [], importers = [] } = Object.groupBy(all, ({ primary }) =>
+    serves(primary) ? 'shards' : 'importers',
+  )
   const sentinels = new Map(shards.flatMap(({ watch }) => watch?.sentinels ?? []).map((one) => [one.address, one]))
-  return { nodes: [...members.values(), ...sentinels.values()], shards }
+  return { nodes: [...members.values(), ...sentinels.values()], shards, importers }
 }
 
 /**

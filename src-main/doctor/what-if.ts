@@ -1,13 +1,13 @@
 import { joinMessages, type Message } from '../shared/message.ts'
-import { countSlots, uncoveredRanges } from '../shared/slots.ts'
-import { byDomain, domainsOf, survives, type FailureDomain } from '../trib/plan/placement/layout.ts'
+import { countSlots, normalRanges, uncoveredRanges } from '../shared/slots.ts'
+import { byDomain, domainsOf, isIn, survives, type FailureDomain } from '../trib/plan/placement/layout.ts'
 import { areEnough, lastCopiesIn, majorityOf, primaryWithout, votesWithout } from '../trib/plan/placement/outage.ts'
 import type { Deployment } from './deployment.ts'
 import type { Finding } from './finding.ts'
 import type { Member } from './member.ts'
 import { placementMessages } from './messages/placement.ts'
 import { placementOf, unsyncedWinners, type Placement, type WatchedShard } from './placement.ts'
-import { keyCountOf } from './rules/cluster/helpers/members.ts'
+import { keyCountOf, openSlotsOf } from './rules/cluster/helpers/members.ts'
 import { nodeList } from './rules/server/helpers/node-list.ts'
 import { assumptions, coverageSetting, FULL_COVERAGE, withDoubts } from './what-if-assumptions.ts'
 import type { DomainFailure, LostData, WhatIf } from './what-if-data.ts'
@@ -44,14 +44,17 @@ export function failureOfDomain(
   deployment: Deployment,
   placement: Placement,
 ): (domain: FailureDomain) => DomainFailure {
-  const { shards, nodes } = placement
+  const { shards, nodes, importers } = placement
   const effectOf = deployment.kind === 'cluster' ? clusterEffects(deployment, shards) : replicationEffects(shards)
   const { down = [], running = [] } = Object.groupBy(shards, ({ primary }) => (primary.isDown ? 'down' : 'running'))
   const [nodesIn, hitIn] = [byDomain(nodes, (node) => node), byDomain(running, ({ primary }) => primary)]
   return (domain) => {
     const hit = hitIn(domain)
-    const { replaced, summary, outage, downSlots, votes } = effectOf(domain, hit)
-    const lostData = [...hit, ...down].flatMap((shard) => lostDataOf(shard.primary, lastCopiesIn(domain, shard)))
+    const lostImporters = importers.map(({ primary }) => primary).filter((primary) => isIn(primary, domain))
+    const { replaced, summary, outage, downSlots, votes } = withoutImporters(effectOf(domain, hit), lostImporters)
+    const lostData = [...hit, ...down, ...importers].flatMap((shard) =>
+      lostDataOf(shard.primary, lastCopiesIn(domain, shard)),
+    )
     const unsynced = replaced.flatMap((shard) => unsyncedWinners(shard, (replica) => survives(replica, domain)))
     return {
       kind: domain.kind,
@@ -73,6 +76,12 @@ export function failureOfDomain(
           : joinMessages([summary, ...lostDataSentences(lostData)]),
     }
   }
+}
+
+function withoutImporters(effect: Effect, lost: readonly Member[]): Effect {
+  if (lost.length === 0 || effect.outage !== 'none') return effect
+  const downSlots = normalRanges(lost.flatMap(openSlotsOf).map((slot) => [slot, slot]))
+  return { ...effect, outage: 'partial', downSlots, summary: placementMessages.importerLost(nodeList(lost)) }
 }
 
 function clusterEffects(deployment: Deployment, shards: readonly WatchedShard[]): EffectOf {

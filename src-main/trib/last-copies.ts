@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { SLOT_COUNT } from '../shared/key-slot.ts'
+import { slotsOf } from '../shared/slots.ts'
 import type { LoadedNode } from './cluster-view.ts'
 import { keyCountOf } from './databases.ts'
 import { infoOf } from './import/live/info-of.ts'
@@ -54,13 +55,45 @@ async function countLastCopies(
   const primary = keepers.find((keeper) => keeper.myself.nodeId === myself.primaryId)?.node
   const link = primary && (await readReplicaLink(node, primary))
   if (link?.state === 'synced' || (await keyCountOf(node)) === 0) return 0
+  const { heldCount, surplusCount } = await surplusIn(slots, node, keepers)
+  const isAnyTooMany = isSettled === true && link?.state === 'down' && (await hasOtherHistory(node, primary!))
+  return isAnyTooMany || surplusCount > heldCount * STALE_SHARE ? surplusCount : 0
+}
+
+/**
+ * To replication, a key that has moved is a deleted one. So a primary has "all writes" of an older replica even if the target has lost
+ * such keys since.
+ * @returns how many more keys the replica has than all primaries, in slots that are leaving its primary or have left
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function missingMovedKeys(
+  replica: Member,
+  primary: Member,
+  primaries: readonly Member[],
+): Promise<number> {
+  const open = new Set(
+    primaries.flatMap(({ myself }) => [...myself.migrating, ...myself.importing]).map(({ slot }) => slot),
+  )
+  const settled = new Set(slotsOf(primary.myself.slotRanges).filter((slot) => !open.has(slot)))
+  const otherCount = (await keyCountOf(replica.node)) - sum(await countKeys(replica.node, [...settled]))
+  if (otherCount <= 0) return 0
+  const others = ALL_SLOTS.filter((slot) => !settled.has(slot))
+  const { heldCount, surplusCount } = await surplusIn(others, replica.node, primaries)
+  // Since Redis 8.4, keys outside a shard's slots show only in the total.
+  return surplusCount + otherCount - heldCount
+}
+
+async function surplusIn(
+  slots: readonly number[],
+  node: TribNode,
+  keepers: readonly Member[],
+): Promise<{ heldCount: number; surplusCount: number }> {
   const counts = await countKeys(node, slots)
   const held = slots.filter((_, i) => counts[i]! > 0)
   const own = counts.filter((count) => count > 0)
   const theirs = await Promise.all(keepers.map((keeper) => countKeys(keeper.node, held)))
-  const surplus = sum(own.map((count, i) => Math.max(0, count - sum(theirs.map((ofKeeper) => ofKeeper[i]!)))))
-  const isAnyTooMany = isSettled === true && link?.state === 'down' && (await hasOtherHistory(node, primary!))
-  return isAnyTooMany || surplus > sum(own) * STALE_SHARE ? surplus : 0
+  const surplus = own.map((count, i) => Math.max(0, count - sum(theirs.map((ofKeeper) => ofKeeper[i]!))))
+  return { heldCount: sum(own), surplusCount: sum(surplus) }
 }
 
 /** Whether the replica has run commands that are not part of its primary's replication history. */

@@ -90,6 +90,7 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
   openImpact: 'Clients get ASK redirects for moving slots, and commands on several keys may get TRYAGAIN.',
   openAfterFailover:
     'One end of the move has failed over. Keys that had moved read as missing, or clients are redirected in a circle.',
+  openEndDown: (nodes: string) => `${nodes}, one end of the move, is down. Requests for the keys that it holds fail.`,
   abandoned: 'A reshard was probably interrupted: nothing moved while the doctor watched.',
   openUndecided: 'A reshard is under way or was interrupted. One look at the cluster cannot tell which.',
   closeSlots:

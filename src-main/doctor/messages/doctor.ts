@@ -20,6 +20,10 @@ export const doctorMessages = defineMessages('doctor', {
     'Check just before the next step that the primary is still down. If it is back, skip the failover: it would lose what the primary has acknowledged since.',
   mayBeReplaced: (replicas: string) =>
     `The doctor has not heard from ${replicas}. If the network is split, the sentinels on the other side may have promoted a replica, and all that the old primary accepts from now on is lost. Check that from the other side first.`,
+  fenceReplaced: (nodes: string) =>
+    `Before you repair, start or reconnect ${nodes}, keep clients away from there: stop them, or block them and their open connections. A primary that has been replaced accepts writes as soon as it works again, and loses them when it becomes a replica. Let them back once a new run of the doctor finds that server working and no failover under way.`,
+  checkStillPrimary:
+    'Just before the repair, check that the sentinels still name this server as the primary. If not, stop its clients first: it would lose what it accepts.',
   refuseWrites: (primary: string) =>
     `Make ${primary} refuse writes. Before Redis 7.0 this does not stop scripts, so stop the clients that send them. If it has keys then, BGSAVE it once more, wait until that has succeeded, and copy the new file.`,
   allowWrites: (primary: string) =>

@@ -7,6 +7,8 @@ export const placementMessages = defineMessages('placement', {
     `Service continues after ${plural(count, 'automatic failover')}. The last writes may be lost.`,
   mayGoWorse: (rules: string) =>
     `The outcome can be worse, since nodes that the failover needs have findings: ${rules}.`,
+  importerLost: (nodes: string) =>
+    `The keys that have moved to ${nodes} are not served: no replica replaces a primary without slots.`,
   majorityLost: (left: number, total: number, needed: number) =>
     `The whole cluster goes down: it keeps ${left} of ${plural(total, 'primary', 'primaries')} and needs ${needed} for a majority.`,
   coverageLost: (slotCount: number) =>

@@ -1,15 +1,17 @@
 import { rangesOverlap } from '../../shared/slots.ts'
 import { historyIdsIn } from '../../topology/replication/replication-info.ts'
-import { hasLiveLink } from '../../topology/replication/sync-loss.ts'
+import { hasLaterDeletions, hasLiveLink } from '../../topology/replication/sync-loss.ts'
 import type { Deployment, Shard } from '../deployment.ts'
 import { numberAt } from '../fields.ts'
 import type { Member } from '../member.ts'
 import {
+  copyAt,
   hadLinkToTheEnd,
   hasWritesOf,
   holdsData,
   linkDownSeconds,
   loadedKeyCount,
+  openSlotsOf,
 } from '../rules/cluster/helpers/members.ts'
 import { strangersIn, successions } from '../rules/membership/helpers/strangers.ts'
 import { linkState, toldBy } from '../rules/replication/helpers/links.ts'
@@ -47,9 +49,13 @@ export class Copies {
     }
     const dropped = replicas
       .filter(({ id, primaryId = '', isDown }) => !isDown && [primary.id, id, primaryId].some((one) => ids.has(one)))
-      .filter((member) => isUnlinked(member) && !hasWritesOf(primary, member))
+      .filter((member) => isUnlinked(member) && !losesNothing(member, primary))
       // One that is being moved has the keys of its former primary.
-      .filter((member) => member.role === 'primary' || !this.#serving.some((other) => hasWritesOf(other, member)))
+      .filter(
+        (member) =>
+          member.role === 'primary' ||
+          !this.#serving.some((other) => other !== primary && holdsData(member) && losesNothing(member, other)),
+      )
     return { kept: [primary], dropped }
   }
 
@@ -85,6 +91,14 @@ export class Copies {
     const related = [...members.values()].filter((member) => historyOf(member).some((id) => ids.has(id)))
     return [...new Set([...listed, ...related.filter((member) => !mirrors(member, primary))])]
   }
+}
+
+/** To replication, a key that is being moved is a deleted one, although its target may have lost it. */
+function losesNothing(member: Member, primary: Member): boolean {
+  const [own, theirs] = [copyAt(member.server), copyAt(primary.server)]
+  const isDoubtful =
+    own && theirs && (hasLaterDeletions(own, theirs) || (own.keyCount > 0 && openSlotsOf(primary).length > 0))
+  return !isDoubtful && hasWritesOf(primary, member)
 }
 
 function historyOf({ server }: Member): string[] {

@@ -32,6 +32,7 @@ import {
   keepStoppedFiles,
   makeRoom,
 } from './preparations.ts'
+import { fenceReplaced } from './replaced-primaries.ts'
 import { beforeSettingChange } from './setting-changes.ts'
 import {
   changesTopology,
@@ -188,6 +189,7 @@ export class Safeguards {
     const shards = [...touched.keys()]
     const isBlind = promoted.length === 0 && !shards.some((shard) => this.#elected(shard, effects).length > 0)
     const steps = shards.flatMap((shard) => this.#forShard(shard, effects, savedNodes))
+    steps.push(...fenceReplaced(touched, effects.problem, this.#deployment.kind))
     const mayElectUnseen = effects.mayRestoreVoting && changes.length > 0 && hasUnlistedCandidates(this.#deployment)
     if (mayElectUnseen || (isBlind && changes.some(forcesFailover)))
       steps.push({ text: doctorMessages.copiesUnseen, needsDecision: true })

@@ -51,6 +51,11 @@ export function hasAllWrites(copy: Copy, other: Copy): boolean {
   return isUnchangedSnapshotOf(other.info, copy.info)
 }
 
+/** An empty replica that is ahead. A failed sync can have emptied it, so this is no reason to promote it. */
+export function hasLaterDeletions(replica: Copy, primary: Copy): boolean {
+  return isEmptyCopy(replica) && !isEmptyCopy(primary) && (bytesAhead(replica.info, primary.info) ?? 0) > PING_BYTES
+}
+
 /** A replica keeps its offset when it evicts keys or skips a command, and may have been promoted since. */
 function hasDroppedKeys({ info, keyCount }: Copy, other: Copy): boolean {
   if (Number(info.get('unexpected_error_replies')) > 0) return true

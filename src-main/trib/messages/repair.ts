@@ -134,6 +134,13 @@ export const repairMessages = defineMessages('repair', {
     'The nodes were not joined. If that data is safe elsewhere or not needed, run trib fix with --accept-data-loss.',
   copiesNotCompared: (primary: string, keyCount: number, node: string, copyCount: number) =>
     `${node} (${copyCount} keys) will copy ${primary} (${keyCount} keys), and their offsets do not show which has the later writes. If in doubt, copy its data files first.`,
+  hasMovedKeys: (node: string, count: number) =>
+    `${node} has ${count} more keys than all primaries in slots that were being moved, and would drop them. Their target may have lost them in its restart.`,
+  restoreMoved:
+    '    Copy its files elsewhere, SAVE it, and copy the new file too. After the repair, trib restore adds the missing keys from that file, also those that clients had deleted.',
+  emptyButAhead: (replica: string, primary: string) =>
+    `${replica} is empty, but has later writes than ${primary}. If these deleted the keys, they come back once the nodes meet.`,
+  deleteAgain: '    If they must stay deleted, keep the clients stopped until you have deleted them again.',
   willCompare: (replica: string, primary: string) =>
     `Offsets do not show whether ${primary} has all writes of ${replica}, so their data is compared first. Meanwhile both answer reads, also from clients (cluster-allow-reads-when-down).`,
   comparing: (replica: string, primary: string) => `Comparing all keys of ${replica} and ${primary}...`,

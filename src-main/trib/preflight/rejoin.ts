@@ -2,10 +2,17 @@ import type { ClusterNodeLine } from '../../client/replies/nodes.ts'
 import type { Message } from '../../shared/message.ts'
 import { rangesOverlap, rangesText } from '../../shared/slots.ts'
 import { hasMissedReshard } from '../../topology/replication/missed-reshard.ts'
-import { type Copy, hasAllWrites, syncLoss } from '../../topology/replication/sync-loss.ts'
+import {
+  type Copy,
+  hasAllWrites,
+  hasLaterDeletions,
+  hasLiveLink,
+  syncLoss,
+} from '../../topology/replication/sync-loss.ts'
 import type { LoadedNode } from '../cluster-view.ts'
 import { keyCountOf } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
+import { missingMovedKeys } from '../last-copies.ts'
 import { repairMessages } from '../messages/repair.ts'
 import { TribRefusal } from '../refusal.ts'
 import { shardKeyCount } from '../replica-link.ts'
@@ -45,6 +52,7 @@ export async function refuseLossyRejoin(
     ...primaries.flatMap((primary) => unfoundSuccessor(primary, holders)),
     ...primaries.flatMap((primary) => disputedSlots(primary, primaries)),
     ...primaries.flatMap((primary) => [...droppedCopies(primary, holders), ...unfoundReplicas(primary, holders)]),
+    ...(await Promise.all(primaries.map((primary) => lossesDespiteOffsets(primary, holders)))).flat(),
   ]
   const isAccepted = ({ nodeId }: Risk): boolean => acceptedIds === 'all' || acceptedIds.includes(nodeId)
   const losses = risks.filter((risk) => risk.advice.length > 0 && !isAccepted(risk))
@@ -123,12 +131,11 @@ function droppedCopies(primary: Holder, holders: readonly Holder[]): Risk[] {
     const isUnknown = syncLoss(follower, primary) === 'unknown'
     const describe = isUnknown ? repairMessages.copiesNotCompared : repairMessages.wouldDropKeys
     const isLatest = follower === best && hasAllWrites(follower, primary) && !isUnknown && !follower.hasOtherKeys
-    const isDirect = myself.primaryId === primary.myself.nodeId
     // A second takeover in a shard could end with equal epochs.
     const canTakeOver =
       !follower.hasOtherKeys &&
       primary.myself.slotRanges.length > 0 &&
-      isDirect &&
+      myself.primaryId === primary.myself.nodeId &&
       otherClaims(primary, holders).length === 0 &&
       !hasMissedReshard(follower.lines, primary.myself.nodeId, primary.myself.slotRanges)
     const wasReplaced = myself.role === 'primary' && BigInt(myself.configEpoch) < BigInt(primary.myself.configEpoch)
@@ -144,9 +151,33 @@ function droppedCopies(primary: Holder, holders: readonly Holder[]): Risk[] {
       nodeId: myself.nodeId,
       text: describe(primary.node.name, primary.keyCount, node.name, keyCount),
       advice,
-      comparable: isUnknown && isDirect && !follower.hasOtherKeys ? [follower, primary] : undefined,
+      comparable: isUnknown && !follower.hasOtherKeys ? [follower, primary] : undefined,
     }
   })
+}
+
+/** The two losses that `syncLoss` does not count as such. */
+async function lossesDespiteOffsets(primary: Holder, holders: readonly Holder[]): Promise<Risk[]> {
+  const primaries = holders.filter(({ myself }) => myself.role === 'primary')
+  const risks: Risk[] = []
+  for (const follower of followersOf(primary, holders)) {
+    if (hasLiveLink(follower.info, primary.info) || syncLoss(follower, primary) !== 'none') continue
+    const [{ nodeId }, { name }] = [follower.myself, follower.node]
+    const count = await missingMovedKeys(
+      follower,
+      primary,
+      primaries.filter((one) => one !== follower),
+    )
+    if (count > 0)
+      risks.push({ nodeId, text: repairMessages.hasMovedKeys(name, count), advice: [repairMessages.restoreMoved] })
+    if (hasLaterDeletions(follower, primary))
+      risks.push({
+        nodeId,
+        text: repairMessages.emptyButAhead(name, primary.node.name),
+        advice: [repairMessages.deleteAgain],
+      })
+  }
+  return risks
 }
 
 /** The lines of all views that give its slots to another node, found or not. */

@@ -4,6 +4,7 @@ export const placementZh: Translations['placement'] = {
   noPrimaryLost: '不会失去主节点。',
   failsOver: (count) => `经过 ${count} 次自动故障转移后继续提供服务。最后的写入可能丢失。`,
   mayGoWorse: (rules) => `结果可能更糟，因为故障转移所需的节点存在这些问题：${rules}。`,
+  importerLost: (nodes) => `已迁移到 ${nodes} 的键将无法访问：没有槽的主节点不会被副本替换。`,
   majorityLost: (left, total, needed) => `整个集群下线：${total} 个主节点只剩 ${left} 个，而多数需要 ${needed} 个。`,
   coverageLost: (slotCount) => `整个集群下线：${slotCount} 个槽没有主节点，且 cluster-require-full-coverage 为 yes。`,
   coverageDisputed: '有些槽被多个节点同时声明，因此无法判断结果。',

@@ -97,6 +97,13 @@ export const repairZh: Translations['repair'] = {
   acceptLoss: '节点没有重新互联。如果这些数据已另有保存或不再需要，请运行 trib fix 并加上 --accept-data-loss。',
   copiesNotCompared: (primary, keyCount, node, copyCount) =>
     `${node}（${copyCount} 个键）将复制 ${primary}（${keyCount} 个键），而偏移量无法表明哪一方的写入更新。如有疑问，请先复制它的数据文件。`,
+  hasMovedKeys: (node, count) =>
+    `在曾被迁移的槽中，${node} 比所有主节点多 ${count} 个键，而它将丢弃这些键。迁移目标可能在重启时丢失了它们。`,
+  restoreMoved:
+    '请把它的文件复制到别处，执行 SAVE，再把新文件也复制走。修复后，trib restore 可从该文件补回缺少的键，客户端已删除的键也会恢复。',
+  emptyButAhead: (replica, primary) =>
+    `${replica} 是空的，但它的写入比 ${primary} 更新。如果这些写入删除了键，节点互联后这些键会重新出现。`,
+  deleteAgain: '如果这些键必须保持删除，请在再次删除之前不要启动客户端。',
   willCompare: (replica, primary) =>
     `偏移量无法表明 ${primary} 是否拥有 ${replica} 的全部写入，因此会先比较两者的数据。比较期间两者都会响应读请求，包括来自客户端的请求（cluster-allow-reads-when-down）。`,
   comparing: (replica, primary) => `正在比较 ${replica} 和 ${primary} 的所有键…`,

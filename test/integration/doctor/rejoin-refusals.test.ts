@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { diagnoseLive } from '../../tools/support/doctor.ts'
 import { lacksNamespaces } from '../../tools/support/network-namespace.ts'
-import { KEYS_PER_SHARD, PodCluster, type Pod } from '../../tools/support/pod-cluster.ts'
+import { KEYS_PER_SHARD, PodCluster, PORT, type Pod } from '../../tools/support/pod-cluster.ts'
 import { slotscope } from '../../tools/support/program.ts'
 import { until } from '../../tools/support/until.ts'
 
@@ -52,6 +52,28 @@ describe.skipIf(lacksNamespaces('pods that restart')).concurrent('after a reshar
       expect(await refusalOf(pods)).toContain(`restart ${primary.address} with a copy`)
       await replica.call('CLUSTER', 'FAILOVER', 'TAKEOVER')
       expect(await refusalOf(pods)).toContain('claim some of the same slots')
+    }))
+
+  it('a replica keeps the keys that the target of a move has lost', () =>
+    withPods(async (pods, moveAll) => {
+      const [target, , source, replica] = pods
+      const slot = await source.call('CLUSTER', 'KEYSLOT', '{a}')
+      await target.call('CLUSTER', 'SETSLOT', slot, 'IMPORTING', source.id)
+      await source.call('CLUSTER', 'SETSLOT', slot, 'MIGRATING', target.id)
+      await source.call('MIGRATE', target.ip, String(PORT), '{a}0', '0', '20000')
+      await source.call('SAVE')
+      await moveAll()
+      expect(await refusalOf(pods)).toContain(`${replica.address} has 1 more keys than all primaries`)
+    }))
+
+  it('a primary from an old snapshot brings no keys back to an emptied shard', () =>
+    withPods(async (pods, moveAll) => {
+      const [, , primary, replica] = pods
+      await primary.call('DEL', ...Array.from({ length: KEYS_PER_SHARD }, (_, n) => `{a}${n}`))
+      await until('the replica is empty', async () => (await replica.call('DBSIZE')) === '0')
+      await replica.call('SAVE')
+      await moveAll()
+      expect(await refusalOf(pods)).toContain('is empty, but has later writes')
     }))
 
   it('a primary without slots does not empty its replica', () =>

@@ -1,11 +1,11 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { reportOf } from '../../../src-main/doctor/report/report.ts'
 import { english } from '../../../src-main/shared/message.ts'
-import { applyRemedy, liveSnapshot } from '../../tools/support/doctor.ts'
+import { applyRemedy, diagnoseLive, liveSnapshot } from '../../tools/support/doctor.ts'
 import { startNode, startNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { until } from '../../tools/support/until.ts'
 import { found, STANDALONE, untilGone } from './incident-servers.ts'
-import { addressOf, KINDS, type LabSentinel, startGroup, startSentinels } from './sentinel-lab.ts'
+import { addressOf, KINDS, type LabSentinel, startGroup, startSentinels, untilPromoted } from './sentinel-lab.ts'
 
 async function ifPrimaryFails(primary: TestNode, sentinels: readonly LabSentinel[], ...beside: LabSentinel[]) {
   const snapshot = await liveSnapshot(sentinels.map(addressOf), { sampleMs: 0 })
@@ -64,6 +64,19 @@ describe.each(KINDS)('whether sentinels of %s could fail over', { timeout: 180_0
     for (const { client } of sentinels.slice(1)) await client.call('sentinel', 'set', 'main', 'quorum', 3)
     expect((await ifPrimaryFails(primary, sentinels, sentinels[0])).outage).toBe('total')
     expect((await ifPrimaryFails(primary, sentinels, sentinels[1])).outage).toBe('none')
+  })
+
+  it('holds the repair of a primary that they have replaced', async () => {
+    const { primary, replica, sentinels } = await startGroup(kind, { primaryArgs: ['--lua-time-limit', '100'] })
+    // It has written, so the sentinels cannot kill it.
+    primary.call('eval', "redis.call('set', 'a', 1) while true do end", 0).catch(() => undefined)
+    onTestFinished(() => primary.crash())
+    await untilPromoted(replica, sentinels)
+    const findings = await diagnoseLive(sentinels.map(addressOf), { sampleMs: 0 })
+    const { remedy } = findings.find(({ rule }) => rule === 'busy-script')!
+    expect(remedy.map(({ text }) => english(text)).join()).toContain(`${addressOf(primary)}, keep clients away`)
+    expect(remedy.flatMap(({ shell }) => shell)).toEqual([expect.stringMatching(/^# .*SCRIPT KILL/)])
+    expect(findings.map(({ rule }) => rule)).not.toContain('sentinel-auth')
   })
 
   it('warns of a group without a replica', async () => {

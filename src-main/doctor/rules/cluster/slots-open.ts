@@ -2,6 +2,7 @@ import type { Problem } from '../../finding.ts'
 import type { Member } from '../../member.ts'
 import { clusterRuleMessages } from '../../messages/cluster.ts'
 import type { Rule } from '../../rule.ts'
+import { nodeList } from '../server/helpers/node-list.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
 import { type Cluster, clustersOf, seedOf } from './helpers/clusters.ts'
 import { quoteMember, quoteSome } from './helpers/evidence.ts'
@@ -11,7 +12,7 @@ export const slotsOpen: Rule = {
   name: 'slots-open',
   reference: {
     finds:
-      'Slots that are migrating or importing while no reshard is seen. Text cannot tell whether one is under way. It is an error if the node at the other end has become a replica.',
+      'Slots that are migrating or importing while no reshard is seen. Text cannot tell whether one is under way. It is an error if the node at the other end is down or has become a replica.',
     remedy: '`trib fix`, once no tool is moving slots.',
   },
   kinds: ['cluster'],
@@ -26,13 +27,16 @@ function inCluster(cluster: Cluster): Problem[] {
   )
   if (open.length === 0) return []
   const value = new Set(open.flatMap(openSlotsOf)).size
-  const isBroken = open.some((member) => peerIdsOf(member).some((id) => cluster.members.get(id)?.role === 'replica'))
+  const peers = open.flatMap(peerIdsOf).flatMap((id) => cluster.members.get(id) ?? [])
+  const down = peers.filter(({ isDown }) => isDown)
+  const isBroken = peers.some(({ role }) => role === 'replica')
+  const impact = isBroken ? clusterRuleMessages.openAfterFailover : clusterRuleMessages.openImpact
   return [
     {
-      severity: isBroken ? 'error' : 'warning',
+      severity: isBroken || down.length > 0 ? 'error' : 'warning',
       nodes: addressesOf(open),
       summary: clusterRuleMessages.slotsOpen(value),
-      impact: isBroken ? clusterRuleMessages.openAfterFailover : clusterRuleMessages.openImpact,
+      impact: down.length > 0 ? clusterRuleMessages.openEndDown(nodeList(down)) : impact,
       cause: open.every(({ server }) => server?.earlier?.view !== undefined)
         ? clusterRuleMessages.abandoned
         : clusterRuleMessages.openUndecided,

@@ -20,6 +20,7 @@ export const replicationSplit: Rule = {
   kinds: ['replication'],
   needs: ['INFO'],
   explains: ['replica-missing', 'min-replicas'],
+  holdsOtherRemedies: true,
   check: (deployment) => byHistory(dataServers(deployment).filter(staysPrimary)).filter(isSplit).map(problemOf),
 }
 

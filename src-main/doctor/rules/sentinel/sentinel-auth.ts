@@ -1,6 +1,7 @@
 import { isStoppedByDisk } from '../../../trib/preflight/takes-writes.ts'
 import type { Problem } from '../../finding.ts'
 import { sentinelRuleMessages } from '../../messages/sentinel.ts'
+import { refusalBy } from '../../refusal.ts'
 import { addressIn } from '../../replication-members.ts'
 import type { Rule } from '../../rule.ts'
 import type { ServerSnapshot } from '../../snapshot.ts'
@@ -27,7 +28,7 @@ export const sentinelAuth: Rule = {
 function problemsOf({ name, views, serverOf }: Group): Problem[] {
   const refused = views.flatMap((view) =>
     rowsOf(view)
-      .filter((row) => getsErrors(row) && !answersMisconf(serverOf(row)))
+      .filter((row) => getsErrors(row) && !refusesEverybody(serverOf(row)))
       .map((row) => ({ view, row })),
   )
   return [...Map.groupBy(refused, ({ row }) => hasFlag(row, 'sentinel'))].map(([isAtSentinels, alike]) => {
@@ -53,7 +54,8 @@ function problemsOf({ name, views, serverOf }: Group): Problem[] {
   })
 }
 
-function answersMisconf(server: ServerSnapshot | undefined): boolean {
+function refusesEverybody(server: ServerSnapshot | undefined): boolean {
+  if (server && refusalBy(server) !== undefined) return true
   const { info, config } = server ?? {}
   return info !== undefined && isStoppedByDisk(info, config?.get('save'), config?.get('stop-writes-on-bgsave-error'))
 }

@@ -20,6 +20,7 @@ export const sentinelSplit: Rule = {
   explains: ['no-replica', 'too-few-sentinels', 'sentinel-quorum', 'sentinel-cannot-reach'],
   // A reset or a forced failover would make the split permanent, and `min-replicas-to-write` is what limits its damage.
   hides: ['dead-sentinels', 'min-replicas'],
+  holdsOtherRemedies: true,
   check: (deployment) => groupsOf(deployment).flatMap(problemsOf),
 }
 
