@@ -183,7 +183,7 @@ export const tribMessages = defineMessages('trib', {
     `These primaries refuse writes until their new replica has synced, because of min-replicas-to-write: ${primaries}.`,
   riskRemains: (risk: string) => `This risk remains: ${risk}`,
   barredReplicas: (nodes: string) =>
-    `These replicas cannot take over, because of cluster-replica-no-failover: ${nodes}. If an interrupted operation has set that, resume it or roll it back.`,
+    `As replicas, these nodes cannot take over, because of cluster-replica-no-failover: ${nodes}. If an interrupted operation has set that, resume it or roll it back.`,
   needsMoreNodes:
     'No plan removes all risks with these nodes. That takes at least three primaries on three hosts (or zones), each with a replica elsewhere.',
   maybeNotSafest: 'The search reached its limit. Another plan may remove more risks.',

@@ -136,7 +136,7 @@ function unusedWarnings({ loaded, missing }: ClusterView, shards: readonly Place
 }
 
 function barredWarnings({ loaded }: ClusterView): Message[] {
-  const barred = loaded.filter(({ myself }) => myself.role === 'replica' && myself.flags.has('nofailover'))
+  const barred = loaded.filter(({ myself }) => myself.flags.has('nofailover'))
   return barred.length === 0 ? [] : [tribMessages.barredReplicas(barred.map(({ node }) => node.name).join(', '))]
 }
 

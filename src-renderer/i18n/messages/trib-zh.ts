@@ -120,7 +120,7 @@ export const tribZh: Translations['trib'] = {
     `由于 min-replicas-to-write，这些主节点在新副本完成同步之前会拒绝写入：${primaries}。`,
   riskRemains: (risk) => `此风险仍然存在：${risk}`,
   barredReplicas: (nodes) =>
-    `这些副本因 cluster-replica-no-failover 而无法接管：${nodes}。如果是中断的操作设置的，请继续或撤回该操作。`,
+    `这些节点作为副本时因 cluster-replica-no-failover 而无法接管：${nodes}。如果是中断的操作设置的，请继续或撤回该操作。`,
   needsMoreNodes:
     '仅凭这些节点，任何计划都无法消除全部风险。至少需要位于三台主机（或三个可用区）的三个主节点，且各自在别处有副本。',
   maybeNotSafest: '搜索已达到上限。其他计划也许能消除更多风险。',

@@ -1,12 +1,15 @@
 import { releaseOf } from '../../../client/server-facts.ts'
-import type { Message } from '../../../shared/message.ts'
+import { joinMessages, type Message } from '../../../shared/message.ts'
 import { changedUsers, comparableRules } from '../../../trib/preflight/users.ts'
 import { quoteFields } from '../../fields.ts'
-import type { NodeCommand } from '../../finding.ts'
+import type { NodeCommand, RemedyStep } from '../../finding.ts'
 import { replicationRuleMessages } from '../../messages/replication.ts'
+import { serverRuleMessages } from '../../messages/server.ts'
 import type { Rule } from '../../rule.ts'
 import type { Fields, ServerSnapshot } from '../../snapshot.ts'
+import { wouldSkipWrites } from '../server/aof-skips-writes.ts'
 import { nodeList, shortList } from '../server/helpers/node-list.ts'
+import { persistenceAt } from '../server/helpers/persistence.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
 import { commandAt } from '../server/helpers/steps.ts'
 import { type Link, replicasOf } from './helpers/links.ts'
@@ -15,6 +18,11 @@ import { passwordsOf, rulesOf, userLine } from './helpers/users.ts'
 
 interface Difference extends Link {
   readonly user: string
+}
+
+const BEFORE_LIMITING_DEFAULT: RemedyStep = {
+  text: joinMessages([serverRuleMessages.loadsAsDefault, serverRuleMessages.letAofLoad]),
+  needsDecision: true,
 }
 
 export const usersDiffer: Rule = {
@@ -49,6 +57,7 @@ export const usersDiffer: Rule = {
           ...beforeSync(differences),
           ...(unsafe.length > 0 ? [{ text: replicationRuleMessages.primaryIsOpen(openUsers) }] : []),
           ...(differences.every(hasOneRelease) ? [] : [{ text: replicationRuleMessages.usersAcrossVersions }]),
+          ...(copied.some(endangersAof) ? [BEFORE_LIMITING_DEFAULT] : []),
           ...(differences.some(hasOneRelease)
             ? [{ text: replicationRuleMessages.copyUsers, commands: copied.flatMap(copyUser) }]
             : []),
@@ -63,6 +72,10 @@ export const usersDiffer: Rule = {
 function hasOneRelease({ replica, primary }: Link): boolean {
   const [own, theirs] = [replica, primary].map(({ info }) => info && releaseOf(info)?.replace(/\.\d+$/, ''))
   return own === theirs
+}
+
+function endangersAof({ replica, primary, user }: Difference): boolean {
+  return user === 'default' && persistenceAt(replica) === 'AOF' && wouldSkipWrites({ ...replica, users: primary.users })
 }
 
 function differingUsers({ replica, primary }: Link): string[] {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { wouldSkipWrites } from '../../../../src-main/doctor/rules/server/aof-skips-writes.ts'
 import { unsyncedWinners } from '../../../../src-main/doctor/placement.ts'
-import { findingsOf, server } from '../../../tools/support/snapshots.ts'
+import { findingsOf, server, snapshot } from '../../../tools/support/snapshots.ts'
 import { idOf, info, nodes, read, REDIS_CONF, SENTINEL_CONF } from '../text/samples.ts'
 
 const found = async (name: string, text: Parameters<typeof read>[0]) =>
@@ -66,4 +66,14 @@ it.each([
 ])('judges whether a default user with %s skips writes of an append-only file', (rule, isSkipping) => {
   const parts = { info: { redis_version: '7.4.0' }, users: { default: `on ~* +@all ${rule}` } }
   expect(wouldSkipWrites(server('a:1', parts))).toBe(isSkipping)
+})
+
+it.each([0, 1])('holds a change of the default user at a replica with aof_enabled:1, given %i', (aof_enabled) => {
+  const link = { role: 'slave', master_host: 'a', master_port: 1, master_link_status: 'up' }
+  const servers = [
+    server('a:1', { info: { redis_version: '7.4.0', role: 'master' }, users: { default: 'off -@all' } }),
+    server('b:1', { info: { redis_version: '7.4.0', aof_enabled, ...link }, users: { default: 'on ~* +@all' } }),
+  ]
+  const { remedy } = findingsOf(snapshot(servers)).find(({ rule }) => rule === 'users-differ')!
+  expect(remedy.some(({ isHeld }) => isHeld)).toBe(aof_enabled === 1)
 })
