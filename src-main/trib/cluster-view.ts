@@ -116,12 +116,14 @@ export async function loadDespiteGossip(
   }
 }
 
-/** A replica's primary, even if the others list it as failed. Undefined if it does not answer under its id. @throws ConnectFailure */
-export async function loadPrimaryOf(replica: TribNode, access: NodeAccess): Promise<LoadedNode | undefined> {
+/** A replica's primary, even if the others list it as failed. Undefined if the replica lists none. @throws ConnectFailure */
+export async function loadPrimaryOf(
+  replica: TribNode,
+  access: NodeAccess,
+): Promise<LoadedNode | MissingNode | undefined> {
   const { myself, lines } = await replica.view()
   const line = lines.find(({ nodeId }) => nodeId === myself.primaryId)
-  const loaded = line && (await loadDespiteGossip(line, replica.address, access))
-  return loaded !== undefined && 'node' in loaded ? loaded : undefined
+  return line && loadDespiteGossip(line, replica.address, access)
 }
 
 function byAddress(a: NodeAddress, b: NodeAddress): number {

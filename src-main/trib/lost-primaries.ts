@@ -48,7 +48,7 @@ export function forgottenPrimaries(view: Nodes): MissingNode[] {
 }
 
 /** Whether a node that we can't ask is still there for the cluster and its clients. */
-async function isStillServing(view: Nodes, { line: { nodeId }, failure }: MissingNode): Promise<boolean> {
+export async function isStillServing(view: Nodes, { line: { nodeId }, failure }: MissingNode): Promise<boolean> {
   if (failure !== undefined && ANSWERS.includes(failure.reason)) return true
   const isLinked = ({ lines }: NodeView): boolean =>
     lines.some(

@@ -50,6 +50,8 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
     'Only if the primary and its files are gone for good: run slotscope trib fix with --fix-with-unreachable-masters. The slots are then served again, but all their keys are lost.',
   awaitSentinels:
     'The sentinels promote a replica after down-after-milliseconds. If they do not, give the doctor their logs.',
+  promotedAlready: (node: string) =>
+    `${node} is a primary with the same replication history, so it has probably been promoted. If it has, skip the steps below: point the other replicas at it, and start the old primary only with replicaof set to it.`,
   promoteByHand: (node: string) =>
     `If the primary has stopped and cannot come back with its data, and no sentinel manages it: promote ${node}, and point the other replicas to it. Then do the same for the clients and the old primary. Writes that it has not received are lost. Change replicaof in each server’s configuration too, or a restart brings back the old roles and the old data.`,
 

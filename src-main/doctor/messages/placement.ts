@@ -24,7 +24,7 @@ export const placementMessages = defineMessages('placement', {
     `The data of ${plural(count, 'primary', 'primaries')}${keyCount === undefined ? '' : ` (${plural(keyCount, 'key')})`} has no copy elsewhere.`,
   notOnDisk: (count: number) =>
     `Persistence is off for ${plural(count, 'primary', 'primaries')}, so that data is lost.`,
-  onDisk: 'What was saved comes back if the disks survive.',
+  onDisk: 'What was saved comes back if the disks survive. A primary that starts without it empties its replicas.',
   downAlready: 'The cluster is down already.',
   assumedDown: (count: number) => `${plural(count, 'node is', 'nodes are')} down already, and assumed to stay down.`,
   assumedSynced: (count: number) =>
@@ -64,8 +64,10 @@ export const placementMessages = defineMessages('placement', {
   lessRedundancy: 'Every shard has a primary, but a further failure may cause an outage.',
   probablyFailed: 'It has probably failed or lost its network, since no node elsewhere is down.',
   downNodes: (nodes: string) => `down: ${nodes}`,
+  excludePartition: (domain: string) =>
+    `Check on the machines of ${domain} whether the nodes run. If they do, or if you cannot tell, repair the network and promote nothing: they may still accept writes, which a promotion would discard.`,
   bringBack: (domain: string) =>
-    `Bring ${domain} back. If a primary there has no current data on disk and has a replica elsewhere, promote that replica first, or it will copy the empty primary. Then start the nodes with their data and configuration files.`,
+    `If the nodes have stopped, bring ${domain} back, and start them with their data and configuration files. But keep a primary stopped that has no current data on disk: all its replicas would copy it, also those beside it. Start its replicas first, and promote the one with the latest data.`,
   addReplica:
     'Start an empty server on another host, in another zone if you use zones, and make it a replica of the primary.',
   addSentinels:

@@ -154,7 +154,7 @@ export const replicationRuleMessages = defineMessages('replicationRule', {
   loginsChange: 'After a failover, clients may fail with WRONGPASS or NOPERM, or have rights that they should not.',
   usersNotReplicated: 'Users and passwords are not replicated. Probably a change reached only some nodes.',
   primaryIsOpen: (users: string) =>
-    `Check whether the primary is open by mistake. These users need no password there, or are disabled on a replica, so no command copies them: ${users}.`,
+    `Check whether the primary is open by mistake. These users need no password there, or a replica disables them or limits them without a password, so no command copies them: ${users}.`,
   usersAcrossVersions:
     'Different versions can list the same user differently, and a copied line can change its rights. Between such nodes, compare and apply the users’ original definitions, and not ACL LIST.',
   mayLackCommands: (nodes: string) => `${nodes} may not know all commands of the primary.`,

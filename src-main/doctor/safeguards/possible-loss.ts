@@ -1,5 +1,4 @@
 import { rangesOverlap } from '../../shared/slots.ts'
-import { historyIdsIn } from '../../topology/replication/replication-info.ts'
 import { hasLaterDeletions, hasLiveLink } from '../../topology/replication/sync-loss.ts'
 import type { Deployment, Shard } from '../deployment.ts'
 import { numberAt } from '../fields.ts'
@@ -8,6 +7,7 @@ import {
   copyAt,
   hadLinkToTheEnd,
   hasWritesOf,
+  historyOf,
   holdsData,
   linkDownSeconds,
   loadedKeyCount,
@@ -99,10 +99,6 @@ function losesNothing(member: Member, primary: Member): boolean {
   const isDoubtful =
     own && theirs && (hasLaterDeletions(own, theirs) || (own.keyCount > 0 && openSlotsOf(primary).length > 0))
   return !isDoubtful && hasWritesOf(primary, member)
-}
-
-function historyOf({ server }: Member): string[] {
-  return server?.info ? historyIdsIn(server.info) : []
 }
 
 function mirrors(member: Member, primary: Member): boolean {

@@ -44,6 +44,8 @@ export const stepMessages = defineMessages('step', {
   restart: (node: string) => `restart ${node}`,
   primaryMayBeAhead: (primary: string, replica: string) =>
     `[ERR] ${primary} is up, and may have writes that ${replica} lacks. Run the doctor again. To give them up, save ${primary}, copy its files, and force the failover with trib failover, without --only-if-down.`,
+  primaryNotDown: (replica: string, reason: string) =>
+    `[ERR] The primary of ${replica} runs, so a forced failover could lose its writes. It could not be asked: ${reason}`,
   primaryServes: (primary: string, replica: string) =>
     `[ERR] ${primary} is up and serves clients, so a forced failover to ${replica} would lose writes that it has acknowledged. If you still want to change the roles, fail over without --force or --takeover.`,
   someNodeLoading: 'A node is still loading its data.',

@@ -182,6 +182,8 @@ export const tribMessages = defineMessages('trib', {
   noWritesDuringSync: (primaries: string) =>
     `These primaries refuse writes until their new replica has synced, because of min-replicas-to-write: ${primaries}.`,
   riskRemains: (risk: string) => `This risk remains: ${risk}`,
+  demotedCannotSave: (node: string) =>
+    `[ERR] ${node} cannot save, and as a replica it may exit at the next write. Repair its disk first.`,
   barredReplicas: (nodes: string) =>
     `As replicas, these nodes cannot take over, because of cluster-replica-no-failover: ${nodes}. If an interrupted operation has set that, resume it or roll it back.`,
   needsMoreNodes:

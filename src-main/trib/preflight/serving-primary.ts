@@ -5,6 +5,7 @@ import { type Copy, hasAllWrites } from '../../topology/replication/sync-loss.ts
 import { loadPrimaryOf } from '../cluster-view.ts'
 import { keyCountOf } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
+import { isStillServing } from '../lost-primaries.ts'
 import { stepMessages } from '../messages/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -26,6 +27,11 @@ export async function refuseServingPrimary(replica: TribNode, access: NodeAccess
 async function objectionTo(replica: TribNode, access: NodeAccess): Promise<Message | undefined> {
   const primary = await loadPrimaryOf(replica, access)
   if (primary === undefined) return undefined
+  if (!('node' in primary)) {
+    const view = { loaded: [{ node: replica, ...(await replica.view()) }], missing: [] }
+    if (primary.failure === undefined || !(await isStillServing(view, primary))) return undefined
+    return stepMessages.primaryNotDown(replica.name, primary.failure.text)
+  }
   const { node, myself, info } = primary
   return unlessGone(async () => {
     const copy = await copyOf(node)

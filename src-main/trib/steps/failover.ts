@@ -146,10 +146,9 @@ export async function refuseUnfitSuccessor(
     settings,
   }: Pick<StepContext, 'access' | 'onEvent' | 'signal'> & Partial<Pick<StepContext, 'settings'>>,
 ): Promise<void> {
-  const doubted =
-    primary === undefined && (await replicaHolding(replica)) !== 'keys'
-      ? (await loadPrimaryOf(replica, access))?.node
-      : undefined
+  const isNeeded = primary === undefined && (await replicaHolding(replica)) !== 'keys'
+  const asked = isNeeded ? await loadPrimaryOf(replica, access) : undefined
+  const doubted = asked && 'node' in asked ? asked.node : undefined
   try {
     await refuseUnfitReplica(replica, primary ?? doubted, {
       onEvent,

@@ -8,7 +8,9 @@ import {
   type ChangeRequest,
 } from '../change/change.ts'
 import type { ClusterView } from '../cluster-view.ts'
+import { stepMessages } from '../messages/step.ts'
 import { tribMessages } from '../messages/trib.ts'
+import { waitFor } from '../operation/wait-joined.ts'
 import { DOMAIN_KINDS, nodesOf, type PlacedShard } from '../plan/placement/layout.ts'
 import { risksOf } from '../plan/placement/risks.ts'
 import { spreadLayout, type SpreadLayout } from '../plan/placement/spread-layout.ts'
@@ -18,7 +20,7 @@ import type { Step } from '../plan/step.ts'
 import { earlierEviction } from '../preflight/eviction-settings.ts'
 import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import { lackOfRoomAfterSync } from '../preflight/successor.ts'
-import { lackOfReplicas } from '../preflight/takes-writes.ts'
+import { lackOfDisk, lackOfReplicas } from '../preflight/takes-writes.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseUnfitSuccessor } from '../steps/failover.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -28,6 +30,8 @@ export interface SpreadRequest extends ChangeRequest, NamedPlaces {}
 
 type NameOf = (nodeId: string) => string
 
+const BUS_MS = 10_000
+const POLL_MS = 200
 const QUESTION = "Make these changes? (type 'yes' to accept): "
 
 /**
@@ -39,6 +43,7 @@ export function spread(request: SpreadRequest): Promise<ChangeOutcome> {
     const { onEvent } = request
     const nameOf: NameOf = (nodeId) => nodeOf(view, nodeId).name
     refuseUnhealthy(view, request, 'spreading its nodes')
+    await waitFor({ onEvent, signal: request.signal }, () => brokenBusLink(view), BUS_MS, POLL_MS)
     const before = await readShards(view, request)
     const after = spreadLayout(before)
     const { steps, leastSynced } = spreadSteps(before, after.shards, await migratesReplicas(view))
@@ -62,6 +67,16 @@ export function spread(request: SpreadRequest): Promise<ChangeOutcome> {
 
 function nodeOf({ loaded }: ClusterView, nodeId: string): TribNode {
   return loaded.find(({ myself }) => myself.nodeId === nodeId)!.node
+}
+
+/** A replica without the bus is not elected, although it replicates. */
+async function brokenBusLink({ loaded }: ClusterView): Promise<Message | undefined> {
+  for (const { node } of loaded) {
+    const suspects = (await node.view()).lines.filter(({ flags }) => flags.has('fail') || flags.has('fail?'))
+    const other = loaded.find(({ myself }) => suspects.some(({ nodeId }) => nodeId === myself.nodeId))
+    if (other) return stepMessages.stillFlagged(node.name, other.node.name)
+  }
+  return undefined
 }
 
 /** The plan counts on every replica. The steps check these things too, but a refusal here leaves no unfinished operation. */
@@ -100,6 +115,8 @@ async function refuseSmallReplicas(
     const lack =
       successor.id === shard.primary.id ? undefined : await lackOfReplicas(nodeOf(view, successor.id), replicas.length)
     if (lack !== undefined) throw new TribRefusal('TARGET_REFUSES', [tribMessages.error(lack)])
+    if (successor.id !== shard.primary.id && (await lackOfDisk(primary)))
+      throw new TribRefusal('NOT_SYNCED', [tribMessages.demotedCannotSave(primary.name)])
     const presentIds = new Set(nodesOf(shard).map(({ id }) => id))
     for (const { id } of nodesOf(after[index]!)) {
       const [node, isNew] = [nodeOf(view, id), !presentIds.has(id)]

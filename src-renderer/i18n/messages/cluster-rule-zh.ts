@@ -39,6 +39,8 @@ export const clusterRuleZh: Translations['clusterRule'] = {
   giveUpSlots:
     '仅当主节点及其文件已永久丢失时：带 --fix-with-unreachable-masters 运行 slotscope trib fix。这些槽会恢复服务，但其中的键全部丢失。',
   awaitSentinels: '哨兵会在 down-after-milliseconds 之后提升一个副本。如果没有，请把哨兵的日志交给诊断。',
+  promotedAlready: (node) =>
+    `${node} 是具有相同复制历史的主节点，可能已被提升。如果确实如此，请跳过下面的步骤：把其他副本指向它，并且只有把 replicaof 设为它之后才启动旧主节点。`,
   promoteByHand: (node) =>
     `如果主节点已停止、无法带着数据恢复，并且没有哨兵管理它：提升 ${node}，并让其他副本指向它。然后让客户端和原主节点也指向它。它尚未收到的写入会丢失。还要修改每台服务器配置中的 replicaof，否则重启会恢复旧的角色和旧的数据。`,
 

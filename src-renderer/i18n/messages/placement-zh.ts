@@ -16,7 +16,7 @@ export const placementZh: Translations['placement'] = {
   noOtherCopy: (count, keyCount) =>
     `${count} 个主节点的数据${keyCount === undefined ? '' : `（${keyCount} 个键）`}在别处没有副本。`,
   notOnDisk: (count) => `${count} 个主节点未开启持久化，这些数据会丢失。`,
-  onDisk: '只要磁盘完好，已保存的数据就能恢复。',
+  onDisk: '只要磁盘完好，已保存的数据就能恢复。不带这些数据启动的主节点会清空它的副本。',
   downAlready: '集群已经下线。',
   assumedDown: (count) => `${count} 个节点已经下线，假定它们不会恢复。`,
   assumedSynced: (count) => `缺少 ${count} 个节点的 INFO，假定它们正在运行且已同步。`,
@@ -47,8 +47,10 @@ export const placementZh: Translations['placement'] = {
   lessRedundancy: '每个分片都有主节点，但再发生一次故障就可能导致服务中断。',
   probablyFailed: '别处没有节点下线，因此很可能是它发生了故障或网络中断。',
   downNodes: (nodes) => `已下线：${nodes}`,
+  excludePartition: (domain) =>
+    `请到${domain}的机器上确认节点是否仍在运行。如果在运行或无法确认，请修复网络，不要提升任何副本：它们可能仍在接受写入，而提升会丢弃这些写入。`,
   bringBack: (domain) =>
-    `恢复${domain}。如果那里的某个主节点在磁盘上没有最新数据，而它在别处有副本，请先提升该副本，否则副本会复制空的主节点。然后用原有的数据和配置文件启动节点。`,
+    `如果节点已停止，请恢复${domain}，并用原有的数据和配置文件启动节点。但磁盘上没有最新数据的主节点要保持停止：它的所有副本（包括同处一地的）都会复制它。请先启动它的副本，并提升数据最新的那个。`,
   addReplica: '在另一台主机上（如果使用可用区，则在另一个可用区）启动一个空服务器，并把它设为该主节点的副本。',
   addSentinels: '在别处逐个添加哨兵，直到任一主机或可用区之外的哨兵都构成多数并达到法定人数。',
   barredFirst: (replicas) =>

@@ -37,6 +37,8 @@ export const stepZh: Translations['step'] = {
   restart: (node) => `重启 ${node}`,
   primaryMayBeAhead: (primary, replica) =>
     `${primary} 正在运行，可能有 ${replica} 缺少的写入。请再次运行诊断。如要放弃这些写入，请先保存 ${primary} 并复制其文件，再用不带 --only-if-down 的 trib failover 强制故障转移。`,
+  primaryNotDown: (replica, reason) =>
+    `${replica} 的主节点仍在运行，强制故障转移可能丢失它的写入。无法查询它：${reason}`,
   primaryServes: (primary, replica) =>
     `${primary} 正在运行并为客户端提供服务，强制故障转移到 ${replica} 会丢失它已确认的写入。如果仍要交换角色，请使用不带 --force 或 --takeover 的故障转移。`,
   someNodeLoading: '有节点仍在加载数据。',

@@ -96,6 +96,9 @@ describeKinds((kind) => {
       'later',
       expect.stringMatching(/^slave/),
     ])
+    await primary.call('acl', 'setuser', 'default', '-cluster')
+    await expect(applyRemedy(finding)).rejects.toThrow('runs, so a forced failover could lose')
+    await primary.call('acl', 'setuser', 'default', '+cluster')
     await c.crash()
     await until('it stops serving', async () => (await primary.text('cluster', 'info')).includes('state:fail'))
     await expect(applyRemedy(finding)).rejects.toThrow('is up, and may have writes')

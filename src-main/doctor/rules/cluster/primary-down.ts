@@ -14,7 +14,15 @@ import { addressesOf, serversOf } from '../server/helpers/servers.ts'
 import { failingSlotCount, withOnlyClusterInfo } from './helpers/cluster-info.ts'
 import { type Cluster, clustersOf, hasMajority, isForgotten } from './helpers/clusters.ts'
 import { quoteLoss, quoteSome, quoteState } from './helpers/evidence.ts'
-import { isWorking, keyCountOf, hadLinkToTheEnd, promotionByHand, promotionOf, successorIn } from './helpers/members.ts'
+import {
+  isWorking,
+  keyCountOf,
+  hadLinkToTheEnd,
+  promotionByHand,
+  promotionOf,
+  historyOf,
+  successorIn,
+} from './helpers/members.ts'
 import { restartSteps } from './helpers/saving.ts'
 
 const WITHOUT_DETAILS = [{ text: clusterRuleMessages.restartOnlyWithData }, { text: clusterRuleMessages.giveAllViews }]
@@ -103,15 +111,24 @@ function clusterRemedy(shard: Shard, canElect: boolean): RemedyStep[] {
   ]
 }
 
-function withoutCluster(shard: Shard, { kind }: Deployment): Problem {
+function withoutCluster(shard: Shard, { kind, shards }: Deployment): Problem {
   const { primary, replicas } = shard
   const outage = outageOf(shard)
   const links = serversOf(replicas).map((replica) => ({ replica, primary: toldBy(primary) }))
+  const ids = new Set(replicas.flatMap(historyOf))
+  const promoted = shards.find(
+    (other) => other !== shard && historyOf(other.primary).some((id) => ids.has(id)),
+  )?.primary
+  const ifPromoted =
+    kind === 'replication' && promoted
+      ? [{ text: clusterRuleMessages.promotedAlready(promoted.address), needsDecision: true }]
+      : []
   const ifFrozen = primary.failure?.reason === 'timeout' ? [{ text: replicationRuleMessages.checkFrozen }] : []
   return {
     ...outage,
     evidence: [...outage.evidence, ...quoteSome(links, quoteLink)],
-    remedy: [...ifFrozen, ...restartOrPromote(shard, kind)],
+    ...(ifPromoted.length > 0 && { cause: clusterRuleMessages.downCause }),
+    remedy: [...ifPromoted, ...ifFrozen, ...restartOrPromote(shard, kind)],
   }
 }
 

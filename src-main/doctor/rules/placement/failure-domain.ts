@@ -157,6 +157,7 @@ function afterFailure(
     cause: joinMessages([placementMessages.probablyFailed, ...causesOf(own)]),
     evidence: [placementMessages.downNodes(nodes.join(', ')), ...evidenceOf(own)],
     remedy: [
+      { text: placementMessages.excludePartition(nameOf(domain)) },
       { text: placementMessages.bringBack(nameOf(domain)), startsServer: true },
       ...(own.length > 0 ? remedyOf(own, deployment, placement) : []),
     ],

@@ -99,7 +99,11 @@ function quote(server: ServerSnapshot, user: string): Message {
 function wouldOpen({ replica, primary, user }: Difference): boolean {
   const rules = rulesOf(primary, user)
   if (rules.includes('nopass')) return rules.includes('on') || passwordsOf(replica, user).length > 0
-  return rules.includes('on') && rulesOf(replica, user).includes('off')
+  const own = rulesOf(replica, user)
+  // Connections that are open stay logged in, and get the new rights.
+  const hasAllRights = own.includes('~*') && own.findLast((rule) => /^[+-]/.test(rule)) === '+@all'
+  if (own.includes('nopass') && !hasAllRights && rules.some((rule) => rule.includes('+'))) return true
+  return rules.includes('on') && own.includes('off')
 }
 
 /** A change can take the rights of the user who runs the commands, and that is most often `default`. */

@@ -26,8 +26,8 @@ function problemsOf({ name, views: all, dataNodes }: Group, { members }: Deploym
     ({ address, primaryId = '' }) => dataNodes.includes(primaryId) && !dataNodes.includes(address),
   ).length
   const views = all.filter(
-    ({ sentinel, primary, replicas }) =>
-      sentinel.groups !== undefined && (numberAt(primary, 'num-slaves') ?? 0) > replicas.length + foundCount,
+    ({ sentinel, primary }) =>
+      sentinel.groups !== undefined && (numberAt(primary, 'num-slaves') ?? 0) > dataNodes.length - 1 + foundCount,
   )
   if (views.length === 0) return []
   return [

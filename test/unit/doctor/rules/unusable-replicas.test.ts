@@ -68,12 +68,26 @@ it.each([
   expect(wouldSkipWrites(server('a:1', parts))).toBe(isSkipping)
 })
 
-it.each([0, 1])('holds a change of the default user at a replica with aof_enabled:1, given %i', (aof_enabled) => {
+it.each(['no', 'yes'])('holds a change of the default user only with an append-only file: %s', (appendonly) => {
   const link = { role: 'slave', master_host: 'a', master_port: 1, master_link_status: 'up' }
   const servers = [
     server('a:1', { info: { redis_version: '7.4.0', role: 'master' }, users: { default: 'off -@all' } }),
-    server('b:1', { info: { redis_version: '7.4.0', aof_enabled, ...link }, users: { default: 'on ~* +@all' } }),
+    server('b:1', {
+      info: { redis_version: '7.4.0', ...link },
+      config: { appendonly, save: '' },
+      users: { default: 'on ~* +@all' },
+    }),
   ]
   const { remedy } = findingsOf(snapshot(servers)).find(({ rule }) => rule === 'users-differ')!
-  expect(remedy.some(({ isHeld }) => isHeld)).toBe(aof_enabled === 1)
+  expect(remedy.some(({ isHeld }) => isHeld)).toBe(appendonly === 'yes')
+})
+
+it('gives no rights to connections that a replica has let in without a password', () => {
+  const link = { role: 'slave', master_host: 'a', master_port: 1, master_link_status: 'up' }
+  const servers = [
+    server('a:1', { info: { role: 'master' }, users: { default: 'off ~* +@all' } }),
+    server('b:1', { info: link, users: { default: 'on nopass -@all +ping' } }),
+  ]
+  const { remedy } = findingsOf(snapshot(servers)).find(({ rule }) => rule === 'users-differ')!
+  expect(remedy.flatMap(({ shell }) => shell)).toEqual([])
 })

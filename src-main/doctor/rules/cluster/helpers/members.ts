@@ -2,6 +2,7 @@ import type { ClusterNodeLine } from '../../../../client/replies/nodes.ts'
 import { isLoopback, parseAddress } from '../../../../shared/address.ts'
 import { least } from '../../../../shared/extremes.ts'
 import { hasOutlivedPrimary } from '../../../../topology/replication/other-source.ts'
+import { historyIdsIn } from '../../../../topology/replication/replication-info.ts'
 import { type Copy, hasAllWrites, isEmptyCopy } from '../../../../topology/replication/sync-loss.ts'
 import { unansweredMs } from '../../../cluster-members.ts'
 import type { Shard } from '../../../deployment.ts'
@@ -50,6 +51,10 @@ export function copyAt(server: ServerSnapshot | undefined): Copy | undefined {
 
 export function loadedKeyCount({ server }: Member): number | undefined {
   return copyAt(server)?.keyCount
+}
+
+export function historyOf({ server }: Member): string[] {
+  return server?.info ? historyIdsIn(server.info) : []
 }
 
 /** Whether it has keys or functions. Undefined where `copyAt` is. */
