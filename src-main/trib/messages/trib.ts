@@ -184,6 +184,7 @@ export const tribMessages = defineMessages('trib', {
   riskRemains: (risk: string) => `This risk remains: ${risk}`,
   demotedCannotSave: (node: string) =>
     `[ERR] ${node} cannot save, and as a replica it may exit at the next write. Repair its disk first.`,
+  noBusLink: (node: string, other: string) => `${node} does not reach ${other} on the cluster bus.`,
   barredReplicas: (nodes: string) =>
     `As replicas, these nodes cannot take over, because of cluster-replica-no-failover: ${nodes}. If an interrupted operation has set that, resume it or roll it back.`,
   needsMoreNodes:

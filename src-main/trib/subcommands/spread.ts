@@ -1,5 +1,7 @@
 import { formatAddress } from '../../shared/address.ts'
+import { greatest } from '../../shared/extremes.ts'
 import type { Message } from '../../shared/message.ts'
+import { isLinked } from '../../topology/moved-nodes.ts'
 import {
   carryOut,
   refuseUnhealthy,
@@ -8,7 +10,6 @@ import {
   type ChangeRequest,
 } from '../change/change.ts'
 import type { ClusterView } from '../cluster-view.ts'
-import { stepMessages } from '../messages/step.ts'
 import { tribMessages } from '../messages/trib.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import { DOMAIN_KINDS, nodesOf, type PlacedShard } from '../plan/placement/layout.ts'
@@ -31,6 +32,7 @@ export interface SpreadRequest extends ChangeRequest, NamedPlaces {}
 type NameOf = (nodeId: string) => string
 
 const BUS_MS = 10_000
+const PONG_MS = 2000
 const POLL_MS = 200
 const QUESTION = "Make these changes? (type 'yes' to accept): "
 
@@ -72,9 +74,14 @@ function nodeOf({ loaded }: ClusterView, nodeId: string): TribNode {
 /** A replica without the bus is not elected, although it replicates. */
 async function brokenBusLink({ loaded }: ClusterView): Promise<Message | undefined> {
   for (const { node } of loaded) {
-    const suspects = (await node.view()).lines.filter(({ flags }) => flags.has('fail') || flags.has('fail?'))
-    const other = loaded.find(({ myself }) => suspects.some(({ nodeId }) => nodeId === myself.nodeId))
-    if (other) return stepMessages.stillFlagged(node.name, other.node.name)
+    const { lines } = await node.view()
+    const nowMs = greatest(lines.map(({ pongAtMs }) => pongAtMs))
+    // A link shows as connected while it is being dialed.
+    const suspects = lines.filter(
+      (line) => !isLinked(line) || (line.pingSentAtMs > 0 && nowMs - line.pingSentAtMs > PONG_MS),
+    )
+    const other = loaded.find((one) => one.node !== node && suspects.some(({ nodeId }) => nodeId === one.myself.nodeId))
+    if (other) return tribMessages.noBusLink(node.name, other.node.name)
   }
   return undefined
 }

@@ -120,6 +120,7 @@ export const tribZh: Translations['trib'] = {
     `由于 min-replicas-to-write，这些主节点在新副本完成同步之前会拒绝写入：${primaries}。`,
   riskRemains: (risk) => `此风险仍然存在：${risk}`,
   demotedCannotSave: (node) => `${node} 无法保存数据，成为副本后可能在下一次写入时退出。请先修复它的磁盘。`,
+  noBusLink: (node, other) => `${node} 无法通过集群总线连通 ${other}。`,
   barredReplicas: (nodes) =>
     `这些节点作为副本时因 cluster-replica-no-failover 而无法接管：${nodes}。如果是中断的操作设置的，请继续或撤回该操作。`,
   needsMoreNodes:
