@@ -6,13 +6,13 @@ import { nodeList } from '../server/helpers/node-list.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
 import { type Cluster, clustersOf, seedOf } from './helpers/clusters.ts'
 import { quoteMember, quoteSome } from './helpers/evidence.ts'
-import { openSlotsOf } from './helpers/members.ts'
+import { hasSlots, openSlotsOf } from './helpers/members.ts'
 
 export const slotsOpen: Rule = {
   name: 'slots-open',
   reference: {
     finds:
-      'Slots that are migrating or importing while no reshard is seen. Text cannot tell whether one is under way. It is an error if the node at the other end is down or has become a replica.',
+      'Slots that are migrating or importing while no reshard is seen. Text cannot tell whether one is under way. It is an error if the node at the other end has become a replica, or is down and has no slots.',
     remedy: '`trib fix`, once no tool is moving slots.',
   },
   kinds: ['cluster'],
@@ -28,7 +28,8 @@ function inCluster(cluster: Cluster): Problem[] {
   if (open.length === 0) return []
   const value = new Set(open.flatMap(openSlotsOf)).size
   const peers = open.flatMap(peerIdsOf).flatMap((id) => cluster.members.get(id) ?? [])
-  const down = peers.filter(({ isDown }) => isDown)
+  // The loss of one with slots is an error of another rule.
+  const down = peers.filter((peer) => peer.isDown && !hasSlots(peer))
   const isBroken = peers.some(({ role }) => role === 'replica')
   const impact = isBroken ? clusterRuleMessages.openAfterFailover : clusterRuleMessages.openImpact
   return [
