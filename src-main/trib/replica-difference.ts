@@ -1,7 +1,7 @@
 import type { Bytes } from '../shared/bytes.ts'
 import type { Message } from '../shared/message.ts'
 import { databaseSizes } from './databases.ts'
-import { librariesIfListed, notIn } from './function-libraries.ts'
+import { librariesIfListed, notIn, type Libraries } from './function-libraries.ts'
 import { EXPIRY_SLACK_MS, haveSameFieldExpiries } from './import/later-expiries.ts'
 import { readCopies } from './import/live/read-copies.ts'
 import { keyLook } from './key-look.ts'
@@ -15,7 +15,7 @@ import { whatIsThere } from './safe-deletion.ts'
 import { keyText } from './transcript/key-text.ts'
 import type { TribNode } from './trib-node.ts'
 
-type Pair = readonly [replica: TribNode, primary: TribNode]
+export type Pair = readonly [replica: TribNode, primary: TribNode]
 
 /**
  * Compares all keys, expiries and functions of a cluster's replica with its primary's. Both must answer reads, and get no writes.
@@ -23,24 +23,44 @@ type Pair = readonly [replica: TribNode, primary: TribNode]
  * @throws TribRefusal if something cannot be read; ConnectFailure
  */
 export async function replicaDifference(pair: Pair, signal: AbortSignal | undefined): Promise<Message | undefined> {
-  const [own, theirs] = await Promise.all(pair.map(librariesIfListed))
-  if (own === undefined || theirs === undefined) throw unreadable(repairMessages.functionsNotListed)
+  const [own, theirs] = await librariesOfBoth(pair)
   const [library] = [...notIn(own, theirs), ...notIn(theirs, own)]
   if (library !== undefined) return repairMessages.libraryDiffers(keyText(library))
-  for (const node of pair) if (await hasKeyPatterns(node)) throw unreadable(repairMessages.keysNotAllowed(node.name))
-  const sizes = (await Promise.all(pair.map(databaseSizes))).flat()
-  for (const database of new Set(sizes.map((size) => size.database))) {
-    const selected: Pair = [await pair[0].inDatabase(database), await pair[1].inDatabase(database)]
-    await selected[0].run(['READONLY'])
+  for await (const selected of readableDatabases(pair)) {
     const key = await firstDifferentKey(selected, signal)
     if (key === undefined) continue
     // The journal stores this text.
     const looks = await Promise.all(
       selected.map((node) => keyLook(node, key, { ifAbsent: 'no such key', showsValue: false })),
     )
-    return repairMessages.keyDiffers(keyText(key), database, pair[0].name, looks[0]!, pair[1].name, looks[1]!)
+    return repairMessages.keyDiffers(
+      keyText(key),
+      selected[0].database,
+      pair[0].name,
+      looks[0]!,
+      pair[1].name,
+      looks[1]!,
+    )
   }
   return undefined
+}
+
+/** @throws TribRefusal, ConnectFailure */
+export async function librariesOfBoth(pair: Pair): Promise<[Libraries, Libraries]> {
+  const [own, theirs] = await Promise.all(pair.map(librariesIfListed))
+  if (own === undefined || theirs === undefined) throw unreadable(repairMessages.functionsNotListed)
+  return [own, theirs]
+}
+
+/** The two nodes in each database in which either has keys. @throws TribRefusal, ConnectFailure */
+export async function* readableDatabases(pair: Pair): AsyncGenerator<Pair> {
+  for (const node of pair) if (await hasKeyPatterns(node)) throw unreadable(repairMessages.keysNotAllowed(node.name))
+  const sizes = (await Promise.all(pair.map(databaseSizes))).flat()
+  for (const database of new Set(sizes.map((size) => size.database))) {
+    const selected: Pair = [await pair[0].inDatabase(database), await pair[1].inDatabase(database)]
+    await selected[0].run(['READONLY'])
+    yield selected
+  }
 }
 
 async function firstDifferentKey(pair: Pair, signal: AbortSignal | undefined): Promise<Bytes | undefined> {
@@ -55,7 +75,10 @@ async function firstDifferentKey(pair: Pair, signal: AbortSignal | undefined): P
   return undefined
 }
 
-async function* portionsForBoth([replica, primary]: Pair, keys: readonly Bytes[]): AsyncGenerator<readonly Bytes[]> {
+export async function* portionsForBoth(
+  [replica, primary]: Pair,
+  keys: readonly Bytes[],
+): AsyncGenerator<readonly Bytes[]> {
   for (const some of await readPortions(primary, keys)) yield* await readPortions(replica, some)
 }
 
@@ -67,7 +90,7 @@ async function* keysOfEither([replica, primary]: Pair): AsyncGenerator<readonly 
   }
 }
 
-async function differentKeys(pair: Pair, keys: readonly Bytes[]): Promise<Bytes[]> {
+export async function differentKeys(pair: Pair, keys: readonly Bytes[]): Promise<Bytes[]> {
   if (keys.length === 0) return []
   const [own, theirs] = await Promise.all([readCopies(pair[0], keys), readCopies(pair[1], keys)])
   const different = keys.filter((_, i) => Math.abs(own[i]!.endsAtMs - theirs[i]!.endsAtMs) > EXPIRY_SLACK_MS)
@@ -79,7 +102,7 @@ async function differentKeys(pair: Pair, keys: readonly Bytes[]): Promise<Bytes[
     const isHash = left[i]?.startsWith('hash ') === true
     if (left[i] !== right[i] || (isHash && !(await haveSameFieldExpiries(...pair, key)))) different.push(key)
   }
-  return different
+  return [...new Set(different)]
 }
 
 function unreadable(reason: Message): TribRefusal {

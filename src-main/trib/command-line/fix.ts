@@ -8,7 +8,14 @@ export const fixCommand: Subcommand = {
   name: 'fix',
   operands: 'host:port',
   summary: 'Repairs what check finds, and explains each repair first.',
-  options: [option.OWNERS, option.UNREACHABLE, option.LOOK_AT, option.ACCEPT_LOSS, ...option.MOVE_OPTIONS],
+  options: [
+    option.OWNERS,
+    option.UNREACHABLE,
+    option.LOOK_AT,
+    option.ACCEPT_LOSS,
+    option.SKIP_BACKUP,
+    ...option.MOVE_OPTIONS,
+  ],
   seed: 'alone',
   async run(session) {
     const { findings, refusals } = await fix({
@@ -17,6 +24,7 @@ export const fixCommand: Subcommand = {
       ask: session.isInteractive ? (question) => session.questions.ask(question) : undefined,
       withUnreachable: session.has('fix-with-unreachable-masters'),
       acceptsLoss: session.has('accept-data-loss'),
+      skipsBackup: session.has('skip-backup'),
       lookAt: session.args.options
         .get('look-at')
         ?.match(/[^, \n]+/g)

@@ -31,6 +31,7 @@ export const LOOK_AT: OptionSpec = {
   ...own('look-at', true, 'where nodes with new addresses run now, as host:port,host:port'),
   isRepeated: true,
 }
+export const SKIP_BACKUP = own('skip-backup', false, 'join such nodes without saving the keys that replicas drop')
 export const ACCEPT_LOSS = own(
   'accept-data-loss',
   false,

@@ -152,6 +152,16 @@ export const repairMessages = defineMessages('repair', {
   deleteAgain: '    If they must stay deleted, keep the clients stopped until you have deleted them again.',
   willCompare: (replica: string, primary: string) =>
     `Offsets do not show whether ${primary} has all writes of ${replica}, so their data is compared first. Meanwhile both answer reads, also from clients (cluster-allow-reads-when-down).`,
+  willSaveDropped:
+    'First the keys and functions that replicas would drop are saved on this machine. That reads all their keys, and meanwhile the nodes answer reads, also from clients (cluster-allow-reads-when-down). If you have a backup of every node, trib fix --skip-backup is faster.',
+  nothingDropped: (replica: string, primary: string) =>
+    `${primary} has all keys and functions of ${replica}, with the same values.`,
+  droppedSaved: (replica: string, primary: string, count: number, folder: string) =>
+    `Keys and function libraries of ${replica} that may differ at ${primary}: ${count}. They are saved in ${folder}. Clients may have changed or deleted them on purpose, so look at them first: trib restore loads that folder into a spare cluster.`,
+  droppedNotSaved: (replica: string, reason: string) =>
+    `What ${replica} would drop in its sync could not be saved: ${reason}`,
+  saveByHand:
+    'The nodes were not joined. Copy each node’s data directory, then SAVE each that has keys or functions and copy the new file too. Then run trib fix with --skip-backup.',
   comparing: (replica: string, primary: string) => `Comparing all keys of ${replica} and ${primary}...`,
   copiesEqual: (replica: string, primary: string) =>
     `${replica} and ${primary} have the same keys, values and functions.`,

@@ -129,6 +129,8 @@ export interface RejoinStep {
   readonly comparedIds?: readonly string[]
   /** The nodes whose data the user has given up. A loss that arises after the plan is still refused. */
   readonly acceptedLossIds?: readonly string[]
+  /** What a replica has and its primary lacks is saved before they meet. */
+  readonly savesDropped?: boolean
 }
 
 /** Waits until each node of the list knows all others. */

@@ -23,6 +23,9 @@ type Holder = Omit<LoadedNode, 'info'> &
     readonly hasOtherKeys: boolean
   }
 
+/** The first will copy the second. */
+export type Sync = readonly [replica: Holder, primary: Holder]
+
 export interface Risk {
   /** The node whose data would go. */
   readonly nodeId: string
@@ -30,7 +33,7 @@ export interface Risk {
   /** How to keep the data. Empty if nothing shows a loss, although nothing rules one out. */
   readonly advice: readonly Message[]
   /** There is no loss if these two have equal data, which the step checks. */
-  readonly comparable?: readonly [replica: Holder, primary: Holder] | undefined
+  readonly comparable?: Sync | undefined
 }
 
 /**
@@ -60,6 +63,16 @@ export async function refuseLossyRejoin(
   // The refusal names the comparable ones too, since --accept-data-loss would give them up as well.
   if (losses.some(({ comparable }) => !comparable)) throw lossRefusal(losses)
   return risks.map((risk) => (isAccepted(risk) ? { ...risk, comparable: undefined } : risk))
+}
+
+/** The syncs that will replace data, apart from those whose copies have to be equal. @throws TribRefusal, ConnectFailure */
+export async function syncsWithData(members: readonly LoadedNode[], risks: readonly Risk[]): Promise<Sync[]> {
+  const holders = await Promise.all(members.map(withCopy))
+  return holders
+    .filter(({ myself }) => myself.role === 'primary')
+    .flatMap((primary) => followersOf(primary, holders).map((follower): Sync => [follower, primary]))
+    .filter(([follower, primary]) => !isEmptyCopy(follower) && !hasLiveLink(follower.info, primary.info))
+    .filter(([{ myself }]) => !risks.some(({ nodeId, comparable }) => comparable && nodeId === myself.nodeId))
 }
 
 export function lossRefusal(losses: readonly Risk[]): TribRefusal {

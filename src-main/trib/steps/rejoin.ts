@@ -9,11 +9,12 @@ import { nodeTimeoutMsOf } from '../node-settings.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { JOIN_TIMEOUT_MS, waitFor } from '../operation/wait-joined.ts'
 import type { RejoinStep } from '../plan/step.ts'
-import { refuseLossyRejoin } from '../preflight/rejoin.ts'
+import { refuseLossyRejoin, syncsWithData } from '../preflight/rejoin.ts'
 import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import type { TribNode } from '../trib-node.ts'
-import { refuseReadsAgain, refuseUnequalCopies } from './compare-copies.ts'
+import { refuseReadsAgain, refuseUnequalCopies, withReadsAllowed } from './compare-copies.ts'
 import { allowElections, barElections, isBarred, primaryAmong, suspectedPrimary, watchFailovers } from './elections.ts'
+import { saveDroppedData } from './save-dropped-data.ts'
 
 interface Meeting {
   readonly viewer: FoundNode
@@ -31,10 +32,10 @@ const POLL_MS = 100
  * are barred until those flags are gone, also if the step stops before that.
  */
 export const rejoin: StepSpec<RejoinStep> = {
-  async perform({ nodeIds, electableIds = [], comparedIds = [], acceptedLossIds }, context) {
+  async perform(step, context) {
+    const { nodeIds, electableIds = [] } = step
     const members = await locateMembers(context)
-    const risks = await refuseLossyRejoin(members, acceptedLossIds)
-    await refuseUnequalCopies(risks, await context.nodes.all(comparedIds), context)
+    await secureCopies(members, step, context)
     const checkFailovers = await watchFailovers(members, context)
     const electable = await context.nodes.all(electableIds)
     try {
@@ -58,6 +59,21 @@ export const rejoin: StepSpec<RejoinStep> = {
     await wait(() => suspectedPrimary(members))
     await allowElections(electable)
   },
+}
+
+async function secureCopies(
+  members: readonly FoundNode[],
+  { comparedIds = [], acceptedLossIds = [], savesDropped }: RejoinStep,
+  context: StepContext,
+): Promise<void> {
+  const risks = await refuseLossyRejoin(members, acceptedLossIds)
+  const syncs = savesDropped ? await syncsWithData(members, risks) : []
+  await withReadsAllowed(await context.nodes.all(comparedIds), async () => {
+    await refuseUnequalCopies(risks, context)
+    for (const sync of syncs) await saveDroppedData(sync, acceptedLossIds.includes(sync[0].myself.nodeId), context)
+  })
+  // Reading all keys takes long enough for another restart.
+  await refuseLossyRejoin(await locateMembers(context), acceptedLossIds)
 }
 
 async function locateMembers({ nodes, access }: StepContext): Promise<FoundNode[]> {

@@ -7,7 +7,7 @@ import type { TribListener } from '../event.ts'
 import { withFoundNodes, type FoundNode, type SearchRequest } from '../join/node-search.ts'
 import { repairMessages } from '../messages/repair.ts'
 import { endRejoin, openRejoins } from '../operation/open-rejoins.ts'
-import { refuseLoading, refuseLossyRejoin, type Risk } from '../preflight/rejoin.ts'
+import { refuseLoading, refuseLossyRejoin, syncsWithData, type Risk } from '../preflight/rejoin.ts'
 import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import { TribRefusal } from '../refusal.ts'
 import { idsRefusingReads } from '../steps/compare-copies.ts'
@@ -17,6 +17,8 @@ import { primaryAtOldAddress, rejoinCommand } from '../steps/rejoin.ts'
 export interface RejoinRequest extends ChangeRequest, SearchRequest {
   /** Join them even if a copy of a shard with writes of its own is dropped. */
   readonly acceptsLoss?: boolean | undefined
+  /** Do not save what the replicas drop. */
+  readonly skipsBackup?: boolean | undefined
 }
 
 export interface Rejoined {
@@ -77,7 +79,11 @@ export function rejoinMovedNodes(request: RejoinRequest): Promise<Rejoined> {
     const loaded = [...new Map([...members, ...moved].map((one) => [one.myself.nodeId, one])).values()]
     const risks = await refuseLossyRejoin(loaded, request.acceptsLoss ? 'all' : [])
     for (const risk of risks) request.onEvent({ kind: 'warning', text: warningOf(risk) })
-    const comparedIds = [...new Set([...(await idsRefusingReads(risks)), ...open.flatMap((each) => each.comparedIds)])]
+    const saved = request.skipsBackup ? [] : await syncsWithData(loaded, risks)
+    if (saved.length > 0) request.onEvent({ kind: 'warning', text: repairMessages.willSaveDropped })
+    const comparedIds = [
+      ...new Set([...(await idsRefusingReads(risks, saved)), ...open.flatMap((each) => each.comparedIds)]),
+    ]
     const electable = await electableIds(
       loaded,
       open.flatMap(({ barredIds }) => barredIds),
@@ -94,6 +100,7 @@ export function rejoinMovedNodes(request: RejoinRequest): Promise<Rejoined> {
             nodeIds: (isHalfDone ? loaded : moved).map(({ myself }) => myself.nodeId),
             electableIds: electable,
             comparedIds,
+            savesDropped: !request.skipsBackup,
             acceptedLossIds: risks
               .filter((risk) => risk.advice.length > 0 && !risk.comparable)
               .map(({ nodeId }) => nodeId),

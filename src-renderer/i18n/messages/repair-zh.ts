@@ -114,6 +114,14 @@ export const repairZh: Translations['repair'] = {
   deleteAgain: '如果这些键必须保持删除，请在再次删除之前不要启动客户端。',
   willCompare: (replica, primary) =>
     `偏移量无法表明 ${primary} 是否拥有 ${replica} 的全部写入，因此会先比较两者的数据。比较期间两者都会响应读请求，包括来自客户端的请求（cluster-allow-reads-when-down）。`,
+  willSaveDropped:
+    '会先把副本将丢弃的键和函数保存到本机。这需要读取它们的所有键，期间节点会响应读请求，包括来自客户端的请求（cluster-allow-reads-when-down）。如果每个节点都已有备份，使用 trib fix --skip-backup 更快。',
+  nothingDropped: (replica, primary) => `${primary} 拥有 ${replica} 的所有键和函数，且值相同。`,
+  droppedSaved: (replica, primary, count, folder) =>
+    `${replica} 上可能与 ${primary} 不同的键和函数库：${count} 个，已保存到 ${folder}。客户端可能是有意修改或删除的，请先检查：可用 trib restore 把该目录载入备用集群。`,
+  droppedNotSaved: (replica, reason) => `无法保存 ${replica} 在同步时将丢弃的数据：${reason}`,
+  saveByHand:
+    '节点未重新加入。请先复制每个节点的数据目录，再对有键或函数的节点执行 SAVE 并复制新文件，然后带 --skip-backup 运行 trib fix。',
   comparing: (replica, primary) => `正在比较 ${replica} 和 ${primary} 的所有键…`,
   copiesEqual: (replica, primary) => `${replica} 和 ${primary} 的键、值和函数都相同。`,
   keyDiffers: (key, database, replica, own, primary, theirs) =>

@@ -98,6 +98,32 @@ describePods((story, kind) => {
       })
     })
 
+  for (const options of [[], ['--accept-data-loss']])
+    story(`fix ${options.join()} saves what a replica drops, for trib restore`, async (pods, cluster) => {
+      const [seed, , primary, replica] = pods
+      await write(pods, 'MSET', '{a}deleted', 'only here', '{a}0', 'earlier')
+      await replica.call('SAVE')
+      await write(pods, 'DEL', '{a}deleted')
+      await write(pods, 'SET', '{a}0', 'later')
+      await primary.call('SAVE')
+      await restartAt(
+        pods,
+        pods.map(() => cluster.newIp()),
+      )
+      await untilListed(pods, /fail/, 3)
+      const { code, text } = await fix(pods, ...options)
+      // That version's snapshots have no offsets to go by.
+      if (kind === 'redis-6.2' && options.length === 0) return expect(code).toBe(1)
+      expect({ code, text }).toEqual({ code: 0, text: expect.stringContaining(': 2. They are saved in') })
+      await untilHealthy(pods)
+      expect(await primary.call('GET', '{a}0')).toBe('later')
+      expect(await trib('restore', seed, '--replace', /saved in (\S+)\. /.exec(text)![1])).toMatchObject({ code: 0 })
+      expect([await primary.call('GET', '{a}deleted'), await primary.call('GET', '{a}0')]).toEqual([
+        'only here',
+        'earlier',
+      ])
+    })
+
   story('fix takes no copies for equal that it may not read', async (pods, cluster) => {
     await turnOnAof(pods)
     await moveAll(pods, cluster)

@@ -1,0 +1,70 @@
+import type { Bytes } from '../../shared/bytes.ts'
+import { keepAside, keepLibrariesAside, unusedFolder } from '../backup/keep-aside.ts'
+import { readKeys } from '../backup/key-reader.ts'
+import { notIn } from '../function-libraries.ts'
+import { listedKeys } from '../key-scan.ts'
+import { repairMessages } from '../messages/repair.ts'
+import type { StepContext } from '../operation/operation-context.ts'
+import type { Sync } from '../preflight/rejoin.ts'
+import { refuseStopped, TribRefusal } from '../refusal.ts'
+import { differentKeys, librariesOfBoth, portionsForBoth, readableDatabases, type Pair } from '../replica-difference.ts'
+
+/**
+ * Offsets can be wrong about what a copy holds. So whatever they say, the keys and functions that a sync would replace are saved first.
+ * @param isAccepted the user has given this copy up
+ * @throws TribRefusal NOT_SYNCED, ConnectFailure
+ */
+export async function saveDroppedData(
+  [replica, primary]: Sync,
+  isAccepted: boolean,
+  context: StepContext,
+): Promise<void> {
+  const { asideFolder, onEvent, signal } = context
+  const [own, theirs] = [replica.node.name, primary.node.name]
+  const folder = unusedFolder(`${asideFolder!}-dropped-${replica.myself.nodeId.slice(0, 8)}`)
+  const pair: Pair = [replica.node, primary.node]
+  onEvent({ kind: 'step', text: repairMessages.comparing(own, theirs) })
+  try {
+    const count = (await saveKeys(pair, folder, signal)) + (await saveLibraries(pair, folder))
+    if (count === 0) onEvent({ kind: 'ok', text: repairMessages.nothingDropped(own, theirs) })
+    else onEvent({ kind: 'warning', text: repairMessages.droppedSaved(own, theirs, count, folder) })
+  } catch (error) {
+    if (!(error instanceof TribRefusal) || error.code === 'CANCELLED') throw error
+    const text = repairMessages.droppedNotSaved(own, error.text)
+    if (!isAccepted) throw new TribRefusal('NOT_SYNCED', [text, repairMessages.saveByHand])
+    onEvent({ kind: 'warning', text })
+  }
+}
+
+async function saveKeys(pair: Pair, folder: string, signal: AbortSignal | undefined): Promise<number> {
+  let count = 0
+  for await (const selected of readableDatabases(pair))
+    for await (const keys of listedKeys(selected[0]))
+      for await (const some of portionsForBoth(selected, keys)) {
+        refuseStopped(signal)
+        count += (await keepAside(selected[0], await differentOrUnknown(selected, some), folder)).length
+      }
+  return count
+}
+
+/** A primary redirects for keys that it has moved. Only the replica has to return them. */
+async function differentOrUnknown(pair: Pair, keys: readonly Bytes[]): Promise<readonly Bytes[]> {
+  try {
+    return await differentKeys(pair, keys)
+  } catch (error) {
+    if (!(error instanceof TribRefusal) || error.code !== 'COMMAND_FAILED') throw error
+    if ((await readKeys(pair[0], keys, new Set())).elsewhere.length > 0) throw error
+    return keys
+  }
+}
+
+async function saveLibraries(pair: Pair, folder: string): Promise<number> {
+  const [own, theirs] = await librariesOfBoth(pair)
+  const names = notIn(own, theirs)
+  if (names.length > 0)
+    keepLibrariesAside(
+      names.map((name) => [name, own.get(name)!]),
+      folder,
+    )
+  return names.length
+}
