@@ -216,16 +216,19 @@ async function expectSameAnswers(
   commands: readonly Command[],
 ): Promise<void> {
   const ask = () => Promise.all(wires.map((wire) => answersOf(wire, clean, commands)))
-  const [ours, real] = await (commands.some(([name]) => name === 'EXPIRETIME') ? withinOneSecond(ask) : ask())
+  const [ours, real] = await (commands.some(([name]) => name === 'EXPIRETIME') ? withinOneSecond(ask, commands) : ask())
   expect(ours).toEqual(real)
 }
 
 /** EXPIRETIME rounds to seconds, so two servers agree on it only if they have set the expiry in the same rounded second. */
-async function withinOneSecond<T>(work: () => Promise<T>): Promise<T> {
-  const second = (): number => Math.round(Date.now() / 1000)
+async function withinOneSecond<T>(work: () => Promise<T>, commands: readonly Command[]): Promise<T> {
+  // A duration in milliseconds shifts the moment at which the rounding changes.
+  const inMs = commands.filter((words) => words.some((word) => /^(PX|PSETEX|PEXPIRE)$/i.test(word))).flat()
+  const shiftsMs = [0, ...inMs.filter((word) => /^\d+$/.test(word)).map((word) => Number(word.slice(-3)))]
+  const second = (): string => shiftsMs.map((ms) => Math.round((Date.now() + ms) / 1000)).join()
   const began = second()
   const result = await work()
-  return second() === began ? result : withinOneSecond(work)
+  return second() === began ? result : withinOneSecond(work, commands)
 }
 
 async function answersOf(wire: Wire, clean: readonly Command[], commands: readonly Command[]): Promise<string[]> {
