@@ -35,7 +35,7 @@ export function diagnose(snapshot: Snapshot, rules: readonly Rule[] = RULES, log
       .map((step) => (step.plan && !step.seed ? { ...step, seed: workingAddress(deployment, problem.nodes) } : step))
       .map((step) => ({ ...step, shell: shellLines(step, deployment, login) }))
     const held = commentOutUnfilled(holdAfterDecision(remedy))
-    const shown = snapshot.source === 'text' ? unconfirmed(held) : held
+    const shown = snapshot.source === 'text' || snapshot.isCollected ? unconfirmed(held) : held
     return {
       rule: rule.name,
       ...problem,
@@ -59,11 +59,11 @@ function commentedOut(step: FindingStep): FindingStep {
   return { ...step, shell: step.shell.map((line) => (line.startsWith('#') ? line : `# ${line}`)) }
 }
 
-/** Text can be old, cut, or taken for another server's. A plan checks the servers itself, and a command does not. */
+/** A file can be old, and text can be cut, or taken for another server's. A plan checks the servers itself, and a command does not. */
 function unconfirmed(steps: readonly FindingStep[]): FindingStep[] {
   const first = steps.find(({ commands }) => commands?.length)
   return steps.map((step) => ({
-    ...(step.commands?.length ? commentedOut(step) : step),
+    ...(step.commands?.length ? { ...commentedOut(step), isUnconfirmed: true } : step),
     text: step === first ? joinMessages([step.text, doctorMessages.confirmText]) : step.text,
   }))
 }

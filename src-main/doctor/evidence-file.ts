@@ -108,7 +108,7 @@ export function readEvidence(text: string): Snapshot {
   const json = parseJson(text)
   const { format } = parsed(header, json)
   if (format > FORMAT) throw new AppError(doctorMessages.newerEvidence(format))
-  return { source: 'live', logs: [], ...parsed(body, json) }
+  return { source: 'live', isCollected: true, logs: [], ...parsed(body, json) }
 }
 
 /** What stands around the braces, such as a code fence, is left out. */

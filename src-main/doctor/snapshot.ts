@@ -9,6 +9,8 @@ export type Fields = ReadonlyMap<string, string>
 export interface Snapshot {
   /** `live` also for a file of `--collect`: every known address was tried, so a node that is absent did not answer. */
   readonly source: 'live' | 'text'
+  /** It was read from a file of `--collect`. */
+  readonly isCollected?: boolean | undefined
   readonly takenAtMs?: number | undefined
   readonly servers: readonly ServerSnapshot[]
   readonly logs: readonly ServerLog[]

@@ -7,7 +7,7 @@ export const doctorMessages = defineMessages('doctor', {
   stopWrites:
     'Once the replicas are backed up, stop your applications’ writes, also at servers that the doctor cannot reach. Then back up each primary again, and keep both copies: roles can change during this repair, and a server that is replaced loses what it has accepted since. Resume the writes once a new run of the doctor finds one working primary for each shard and no failover under way, and you have checked that recent keys are there.',
   confirmText:
-    'Commands from pasted text are commented out. Run the doctor on the servers, or check that the server at each address still shows this evidence.',
+    'Commands from pasted text or saved evidence are commented out. Run the doctor on the servers, or check that the server at each address still shows this evidence.',
   allDataNodes: 'all data nodes',
   withReplicas: (primaries: string) => `${primaries} and any replicas`,
   doNotSave: (rule: string) =>
@@ -51,7 +51,7 @@ export const doctorMessages = defineMessages('doctor', {
   unlinkedFor: (time: string) => `no link for ${time}`,
   copyIsDown: (node: string) => `${node}: down, and its files may be newer.`,
   copyIsUnknown: (node: string) => `${node}: still loading, or its INFO is missing.`,
-  hasAllWrites: (node: string) => `${node} has all the writes of the others that run.`,
+  hasAllWrites: (node: string) => `Going by the offsets, ${node} has all the writes of the others that run.`,
   cannotTell:
     'This does not prove which has the latest writes. To find out, load the copied files into spare servers and look at recent keys.',
   keepOtherInCluster:

@@ -11,10 +11,10 @@ function entryOf(
   { rule, severity, nodes, summary, impact, cause, evidence, remedy }: Finding,
   symptomOf?: string,
 ): object {
-  const steps = remedy.map(({ text, shell, commands = [], isFallback = false, isHeld = false }) => ({
+  const steps = remedy.map(({ text, shell, commands = [], isFallback = false, isHeld = false, isUnconfirmed }) => ({
     text,
     shell,
-    commands: isHeld ? [] : commands,
+    commands: isHeld || isUnconfirmed ? [] : commands,
     isFallback,
     isHeld,
   }))

@@ -65,7 +65,7 @@ export class Copies {
     const mayLack = (one: Member, other: Member): boolean =>
       other.isDown
         ? !hadLinkToTheEnd(one, primary, this.#deployment.sentinels)
-        : !hasWritesOf(one, other) || (other === primary && mayHaveLaterFiles(primary, one))
+        : !mayReplace(one, other) || (other === primary && mayHaveLaterFiles(primary, one))
     const kept = successors.filter((one) => !mirrors(one, primary) && copies.some((other) => mayLack(one, other)))
     return { kept, dropped: copies.filter((other) => kept.some((one) => mayLack(one, other))) }
   }
@@ -98,7 +98,17 @@ function losesNothing(member: Member, primary: Member): boolean {
   const [own, theirs] = [copyAt(member.server), copyAt(primary.server)]
   const isDoubtful =
     own && theirs && (hasLaterDeletions(own, theirs) || (own.keyCount > 0 && openSlotsOf(primary).length > 0))
-  return !isDoubtful && hasWritesOf(primary, member)
+  return !isDoubtful && mayReplace(primary, member)
+}
+
+/** Offsets count only within one replication id, and where the key counts agree with them. A promotion or a restart can make them wrong. */
+function mayReplace(kept: Member, dropped: Member): boolean {
+  if (kept === dropped || holdsData(dropped) === false) return true
+  return (
+    hasWritesOf(kept, dropped) &&
+    historyOf(kept)[0] === historyOf(dropped)[0] &&
+    loadedKeyCount(kept)! >= loadedKeyCount(dropped)!
+  )
 }
 
 function mirrors(member: Member, primary: Member): boolean {

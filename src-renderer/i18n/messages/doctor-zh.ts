@@ -6,7 +6,8 @@ export const doctorZh: Translations['doctor'] = {
     `请备份以下节点，因为同步、故障转移或重启都可能替换其数据：${scope}。先把每个节点的数据目录复制到别处，已停止的节点也不例外。然后在有键或函数的节点上逐个执行 BGSAVE（副本优先），等待成功后另存一份新文件。切勿保存到其他服务器正在使用的文件。节点的键尚无备份时，不要停止它，也不要让它同步。重启或升级主节点之前，请先故障转移到已同步的副本，或者停止对它的写入并再次备份。`,
   stopWrites:
     '副本备份完成后，请停止应用的写入，包括发往诊断无法访问的服务器的写入。然后再次备份每个主节点，两份备份都要保留：修复期间角色可能变化，被取代的服务器会丢失它在备份之后接受的写入。等到再次诊断显示每个分片都恰有一个正常的主节点、没有正在进行的故障转移，并且已确认最近的键都在，再恢复写入。',
-  confirmText: '根据粘贴的文本得出的命令已被注释。请直接诊断这些服务器，或先确认每个地址上的服务器仍与这些证据相符。',
+  confirmText:
+    '根据粘贴的文本或保存的证据得出的命令已被注释。请直接诊断这些服务器，或先确认每个地址上的服务器仍与这些证据相符。',
   allDataNodes: '所有数据节点',
   withReplicas: (primaries) => `${primaries} 及其副本`,
   doNotSave: (rule) =>
@@ -46,7 +47,7 @@ export const doctorZh: Translations['doctor'] = {
   unlinkedFor: (time) => `已断开 ${time}`,
   copyIsDown: (node) => `${node}：已停止，其文件可能更新。`,
   copyIsUnknown: (node) => `${node}：仍在加载，或缺少它的 INFO。`,
-  hasAllWrites: (node) => `${node} 包含其他运行中节点的全部写入。`,
+  hasAllWrites: (node) => `从偏移量看，${node} 包含其他运行中节点的全部写入。`,
   cannotTell: '这些信息无法证明哪一份的写入最新。可以把复制出的文件载入备用服务器，查看最近写入的键。',
   keepOtherInCluster:
     '要保留另一个副本的数据，请改用 CLUSTER FAILOVER FORCE 提升它；没有多数派时用 TAKEOVER。请先备份其他节点的数据。切勿提升持有其他分片的键的副本（例如刚迁移的副本，可用 CLUSTER COUNTKEYSINSLOT 确认），而应从它的快照恢复这些键。',

@@ -20,7 +20,7 @@ const CLUSTER = snapshot([
 ])
 
 it('reads back what it wrote', () => {
-  expect(readEvidence(evidenceText(CLUSTER))).toEqual(CLUSTER)
+  expect(readEvidence(evidenceText(CLUSTER))).toEqual({ ...CLUSTER, isCollected: true })
 })
 
 it('names what is wrong with a file', () => {

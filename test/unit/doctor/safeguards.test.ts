@@ -152,7 +152,7 @@ describe('two replicas of a primary that is down', () => {
   })
 
   it('are barred if it is down only for the sentinels, and has later writes', () => {
-    const info = { role: 'master', master_replid: OLD, master_repl_offset: 9000, db0: 'keys=5' }
+    const info = { role: 'master', master_replid: OLD, master_repl_offset: 9000, db0: 'keys=105' }
     const servers = [server('p:1', { info }), server('r:1', { info: REPLICA }), server('e:1', { info: REPLICA })]
     expect(commandsWith(servers)).toEqual(['e:1 CONFIG', 'p:1 BGSAVE', '# s:1 SENTINEL'])
   })
@@ -291,10 +291,10 @@ it('turns the default user off only after the new admin exists', () => {
   ])
 })
 
-it('saves a replica that has missed a FLUSHALL', () => {
+it('saves a replica that has more keys, although the offsets allow for their deletion', () => {
   const info = { role: 'master', master_replid: OLD, master_repl_offset: 9000, db0: 'keys=2' }
-  expect(stepsOf('replica-link-down', { info }).join()).not.toContain('BGSAVE')
-  expect(stepsOf('replica-link-down', { info: { ...info, cmdstat_flushall: 'calls=1' } })[1]).toContain('BGSAVE')
+  expect(stepsOf('replica-link-down', { info: { ...info, db0: REPLICA.db0 } }).join()).not.toContain('BGSAVE')
+  expect(stepsOf('replica-link-down', { info })[1]).toContain('BGSAVE')
 })
 
 it('pauses a restarted replica that is about to copy an empty primary', () => {

@@ -37,7 +37,7 @@ function lastingLag({ replica, primary }: Link): Problem[] {
     gapBytes(replica.info, primary.info),
     gapBytes(replica.earlier?.info, primary.earlier?.info),
   )
-  if (lagBytes < MUCH_LAG_BYTES) return []
+  if (lagBytes < MUCH_LAG_BYTES || replica.info?.get('master_link_status') === 'down') return []
   return [problemOf(lagBytes, replica.address, primary, quoteFields(replica, 'slave_repl_offset'))]
 }
 
