@@ -32,6 +32,7 @@ export function assumptions(deployment: Deployment, { nodes, shards }: Placement
     mixesNamesAndIps(deployment, running) && placementMessages.assumedApart,
     hasBrokenBusLink(deployment) && placementMessages.assumedConnected,
     hasUnseenSentinelLogin(deployment) && placementMessages.assumedLogin,
+    deployment.kind === 'sentinel' && placementMessages.assumedRights,
     mayLackConfig(deployment) && placementMessages.assumedConfig,
     hostless > 0 && placementMessages.hostUnknown(hostless),
     zoneless > 0 && zoneless < running.length && placementMessages.zoneUnknown(zoneless),

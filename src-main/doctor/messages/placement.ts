@@ -37,6 +37,7 @@ export const placementMessages = defineMessages('placement', {
     'Some running nodes do not reach each other. Until they do, a failover can fail although it is predicted here.',
   assumedConfig:
     'A server has refused CONFIG. The sentinels are assumed to be able to send it: if it is renamed or disabled for them too, no failover succeeds.',
+  assumedRights: 'The sentinels are assumed to have the rights to ask each other for votes and to promote a replica.',
   assumedLogin: 'The sentinels are assumed to have the servers’ present password. Only their sentinel.conf shows it.',
   hostUnknown: (count: number) =>
     `The host of ${plural(count, 'node')} is unknown. Such nodes are assumed to run elsewhere.`,

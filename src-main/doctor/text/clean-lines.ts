@@ -1,5 +1,5 @@
 import { isNodeId } from '../../client/replies/nodes.ts'
-import { asciiTrim } from '../../shared/ascii.ts'
+import { asciiLower, asciiTrim } from '../../shared/ascii.ts'
 import { splitInlineArguments } from '../../shared/quoting/inline.ts'
 import { bytesFromText, textFromBytes } from '../../shared/text.ts'
 import { headingIn } from './heading.ts'
@@ -16,9 +16,10 @@ const FIELD_START = / (?=[a-z][\w|.-]{1,60}:[^ ]|# [A-Z])/g
 const AFTER_NODE = / (?=vars currentEpoch |cluster_state:|[\w.-]{1,255}:\d{1,5}> )/g
 /** Not the stars that mask an address, nor those that make a port a title. */
 const BOLD = /(?<=^| )\*\*(?!\d{4,5}\*\*$)(\w[^*]{0,1000})\*\*(?= |$)/g
-/** Among a node's flags: bold ones, and commas as prose or a Chinese keyboard has them. */
+/** Among a node's flags: bold or upper-case ones, and commas as prose or a Chinese keyboard has them. */
 const ODD_FLAG =
-  /(?<=myself|master|slave|replica|fail\??)(?:, ?|，)(?:\*\*)?(master|slave|fail\??|noaddr|nofailover)(?:\*\*)?(?=[ ,，])/g
+  /(?<=myself|master|slave|replica|fail\??)(?:, ?|，)(?:\*\*)?(master|slave|fail\??|noaddr|nofailover)(?:\*\*)?(?=[ ,，])/gi
+const NODE_IN_TABLE = /^[> |]{0,20}[0-9a-f]{40} {0,20}\|/
 const NUMBERING = /^(?:\d{1,7}[)#~] ){1,8}/
 /** Longer strings than any in the replies that we read would overflow the stack of the regular expression. */
 const JSON_TOKEN = /("(?:[^"\\]|\\.){0,20000}")|(-?\d+)|[[\]{},: ]+|null/y
@@ -40,10 +41,10 @@ export function* cleanLines(line: string, number: number): Generator<Line> {
 }
 
 function withoutMarkup(line: string): string {
-  const text = line
+  const text = (NODE_IN_TABLE.test(line) ? line.replaceAll('|', ' ') : line)
     .replace(/&(?:gt|lt|quot|amp);/g, (entity) => ENTITIES[entity]!)
     .replace(BOLD, '$1')
-    .replace(ODD_FLAG, ',$1')
+    .replace(ODD_FLAG, (_, flag: string) => `,${asciiLower(flag)}`)
     .replace(/ {2,}/g, ' ')
   const unquoted = asciiTrim(text.replace(/^[> ]+/, '').replace(/^[\w.-]{1,100}\d \|(?: |$)/, ''))
   if (/^(```|~~~)[\w-]*$/.test(unquoted)) return '```'

@@ -24,6 +24,7 @@ export const placementZh: Translations['placement'] = {
   assumedApart: '有些主机以名称表示，有些以 IP 表示，这里假定它们是不同的机器。如果不是，请使用 --machine。',
   assumedConnected: '有些运行中的节点无法互相访问。在恢复之前，即使这里预测会发生故障转移，它也可能失败。',
   assumedConfig: '有服务器拒绝了 CONFIG。假定哨兵能够发送该命令：如果它对哨兵也被重命名或禁用，故障转移就不会成功。',
+  assumedRights: '假定哨兵有权互相请求投票并提升副本。',
   assumedLogin: '假定哨兵拥有服务器当前的密码。只有它们的 sentinel.conf 能显示这一点。',
   hostUnknown: (count) => `${count} 个节点的主机未知，假定它们在别处运行。`,
   zoneUnknown: (count) => `${count} 个节点的可用区未知，假定它们不在这些可用区中。`,

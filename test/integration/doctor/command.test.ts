@@ -84,7 +84,15 @@ describe.skipIf(isKindMissing('redis-server', 'slotscope doctor'))('slotscope do
     expect(text).not.toContain(createHash('sha256').update('private-c').digest('hex'))
     const { findings } = JSON.parse(live.stdout)
     expect([live.code, findings[0]]).toMatchObject([1, { rule: 'memory-full', severity: 'error', nodes: [address] }])
-    expect(JSON.parse((await doctor(file, '--json')).stdout).findings).toEqual(findings)
+    const commentedOut = (step) => ({
+      ...step,
+      text: expect.stringContaining(step.text),
+      commands: [],
+      shell: step.shell.map((line) => line.replace(/^(# )?/, '# ')),
+    })
+    expect(JSON.parse((await doctor(file, '--json')).stdout).findings).toEqual(
+      findings.map((finding) => ({ ...finding, remedy: finding.remedy.map(commentedOut) })),
+    )
     expect((await doctor(address, '--collect', file)).code).toBe(2)
     expect(readFileSync(file, 'utf8')).toBe(text)
   })

@@ -10,10 +10,12 @@ import type { Finding, FindingStep } from '../../../src-main/doctor/finding.ts'
 import { collectSnapshot, type CollectOptions } from '../../../src-main/doctor/live/collect.ts'
 import type { Snapshot } from '../../../src-main/doctor/snapshot.ts'
 import { readInputs } from '../../../src-main/doctor/text/read-inputs.ts'
+import { replyBytes } from '../../../src-main/resp/reply-value.ts'
 import { parseAddress } from '../../../src-main/shared/address.ts'
 import { argumentsFor } from '../../../src-main/trib/change/change-arguments.ts'
 import { slotscope } from './program.ts'
 import { findingsOf } from './snapshots.ts'
+import { until } from './until.ts'
 
 /* The three ways to a diagnosis of real servers. Addresses are `host:port`. */
 
@@ -92,12 +94,19 @@ export async function applyRemedy({ remedy }: Pick<Finding, 'remedy'>, options: 
   for (const step of remedy) if (!step.isFallback === !options.fallback) await applyStep(step, options)
 }
 
+async function untilSaveEnds(node: string, credentials: Credentials | undefined): Promise<void> {
+  const connection = await NodeConnection.open({ address: parseAddress(node)!, credentials })
+  const hasEnded = async () => replyBytes(await connection.send(['INFO']))?.includes('rdb_bgsave_in_progress:0')
+  await until('the save has ended', hasEnded).finally(() => connection.close())
+}
+
 export async function applyStep({ commands = [], plan, seed }: FindingStep, options: RemedyOptions = {}) {
   const { credentials, values = {} } = options
   for (const { node, args } of commands) {
     const connection = await NodeConnection.open({ address: parseAddress(node)!, credentials })
     const reply = await connection.send(args.map((arg) => values[arg] ?? arg)).finally(() => connection.close())
     if (reply.type === 'error') throw new Error(`${node} ${args.join(' ')}: ${reply.message}`)
+    if (args[0] === 'BGSAVE') await untilSaveEnds(node, credentials)
   }
   if (plan === undefined) return
   const home = mkdtempSync(join(tmpdir(), 'slotscope-remedy-'))

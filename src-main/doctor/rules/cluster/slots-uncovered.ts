@@ -49,7 +49,12 @@ function inCluster(cluster: Cluster, deployment: Deployment): Problem[] {
   if (cluster.members.size === 1 && !isOneLine && clustersOf(deployment).some(({ members }) => members.size > 1))
     return [{ ...problem, remedy: [{ text: clusterRuleMessages.joinLoneNode(cluster.servers[0]!.address) }] }]
   const isLessThanShard = count < least(cluster.serving.map(({ primary }) => countSlots(primary.slotRanges))) / 2
-  if (isWhole(cluster) || cluster.servers.some(lacksSlots) || (isLessThanShard && !isExcerpt(cluster))) return [problem]
+  if (
+    isWhole(cluster) ||
+    cluster.servers.some(lacksSlots) ||
+    ((isLessThanShard || hasFailedShard(cluster)) && !isExcerpt(cluster))
+  )
+    return [problem]
   return [
     {
       ...problem,
@@ -59,6 +64,16 @@ function inCluster(cluster: Cluster, deployment: Deployment): Problem[] {
       remedy: [{ text: clusterRuleMessages.giveAllViews }],
     },
   ]
+}
+
+/** In CLUSTER SHARDS, Redis can list a failed shard without its slots. */
+function hasFailedShard({ servers, members }: Cluster): boolean {
+  return (
+    servers.every(({ viewSource }) => viewSource === 'shards') &&
+    [...members.values()].some(
+      ({ role, isDown, slotRanges }) => role === 'primary' && isDown && slotRanges.length === 0,
+    )
+  )
 }
 
 function isExcerpt({ servers, members }: Cluster): boolean {

@@ -76,6 +76,12 @@ describe('partial evidence', () => {
     expect(english(finding.cause)).toContain('cannot tell')
   })
 
+  it('takes a failed shard without slots in CLUSTER SHARDS for an outage', () => {
+    const viewer = node('c', A_FAILED, { viewSource: 'shards' })
+    const view = viewer.view.map((line) => (line.flags.has('fail') ? { ...line, slotRanges: [] } : line))
+    expect(brief(pasted({ ...viewer, view }))).toContain('error slots-uncovered')
+  })
+
   it('prefers a current view to an old nodes.conf', () => {
     expect(pasted(node('b'), node('c', A_FAILED, { viewSource: 'nodes.conf' }))).toEqual([])
   })

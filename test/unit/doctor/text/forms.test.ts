@@ -50,6 +50,8 @@ describe('node lines', () => {
       'cut within a slot',
       nodes().replace('0-5460', '0-54\n60').replace('5461-', '54\n61-').replace('-16383', '\n-16383'),
     ],
+    ['as a table', nodes().replaceAll(' ', ' | ').replace(/.+/g, '| $& |')],
+    ['with a flag in upper case', nodes().replace(',master', ',MASTER')],
     ['without bus ports', nodes().replaceAll('@16379', '')],
     ['with a shortened id', nodes().replace(idOf(1), `${idOf(1).slice(0, 8)}...`)],
     ['with an id that lost its first digit', nodes().slice(1)],
