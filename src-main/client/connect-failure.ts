@@ -3,6 +3,7 @@ import { errorText, AppError } from '../shared/error.ts'
 import { mapMessage, hasCode, english, type Message } from '../shared/message.ts'
 import { clientMessages } from './messages.ts'
 import type { ConnectFailureReason, ServerDoubt } from './node-trouble.ts'
+import { serverWords } from './server-words.ts'
 
 export type { ConnectFailureReason }
 
@@ -83,7 +84,7 @@ export function foreignFailure(address: NodeAddress): ConnectFailure {
 
 /** For an error reply after which the connection is of no use. */
 export function refusalFailure(message: string, address: NodeAddress): ConnectFailure {
-  return failureOfReply(message, address) ?? new ConnectFailure('refused', address, message)
+  return failureOfReply(message, address) ?? new ConnectFailure('refused', address, serverWords(message))
 }
 
 /** @returns undefined if the step fails because a node can't be used */

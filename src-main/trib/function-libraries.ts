@@ -4,7 +4,7 @@ import type { TribListener } from './event.ts'
 import { backupMessages } from './messages/backup.ts'
 import { tribMessages } from './messages/trib.ts'
 import { TribRefusal } from './refusal.ts'
-import { serverWords } from './server-words.ts'
+import { serverWords } from '../client/server-words.ts'
 import type { TribNode } from './trib-node.ts'
 
 /** The code of each library, by the name of the library. */

@@ -3,7 +3,7 @@ import { formatAddress } from '../shared/address.ts'
 import { AppError } from '../shared/error.ts'
 import { type Message, mapMessage, joinMessages, englishLines } from '../shared/message.ts'
 import { tribMessages } from './messages/trib.ts'
-import { serverWords } from './server-words.ts'
+import { serverWords } from '../client/server-words.ts'
 
 /** Every way in which a trib subcommand can be refused or fail. */
 export type TribRefusalCode =

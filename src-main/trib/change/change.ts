@@ -22,6 +22,7 @@ import { refuseForgettingKeys } from '../preflight/open-slots.ts'
 import { refuseUnwritableNodesFiles } from '../preflight/nodes-file.ts'
 import { preflightPlanned } from '../preflight/operation.ts'
 import { refuseEndangeredCopies } from '../preflight/replica-copies.ts'
+import { refuseUnfitSuccessors } from '../preflight/future-successors.ts'
 import { refuseUnsafeReplicaMoves } from '../preflight/replica-moves.ts'
 import { fullNodeWarning } from '../preflight/room.ts'
 import { restartWarnings } from '../preflight/replication-faults.ts'
@@ -263,6 +264,7 @@ async function freshViews({ loaded }: ClusterView): Promise<LoadedNode[]> {
 async function preflightMembers(plan: OperationPlan, view: ClusterView, request: ChangeRequest): Promise<void> {
   await refuseEndangeredCopies(plan, view.loaded, true)
   await refuseUnsafeReplicaMoves(plan.steps, view.loaded)
+  await refuseUnfitSuccessors(plan, view.loaded, request.settings?.allowsEviction === true)
   await refuseMovingOntoCopies(plan, view, request)
   await preflightNewPrimaries(plan, view, request)
   const warnings = [

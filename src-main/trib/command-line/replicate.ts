@@ -7,7 +7,7 @@ export const replicateCommand: Subcommand = {
   name: 'replicate',
   operands: 'host:port node_id primary_id',
   summary: 'Makes a node without slots the replica of a primary.',
-  options: option.CHANGE_OPTIONS,
+  options: [option.ALLOW_EVICTION, ...option.CHANGE_OPTIONS],
   seed: 'first',
   async run(session) {
     const { operands } = session.args

@@ -178,6 +178,10 @@ export const preflightMessages = defineMessages('preflight', {
   willEvict: (lack: string, policy: string) => `${lack} It will evict keys (${policy}).`,
   wouldEvict: (policy: string) =>
     `It would evict keys (${policy}). Raise maxmemory, or allow that with --allow-eviction.`,
+  staysInShard: (replica: string, primary: string) =>
+    `      After this move ${primary} would depend on ${replica}, so repair that replica first.`,
+  appliesNothing: (replica: string) =>
+    `${replica} applies no writes of its primary. If it is under CLIENT PAUSE, end that with CLIENT UNPAUSE.`,
   shardTooLarge: (replica: string, limit: string, primary: string, size: string) =>
     `Replica ${replica} has a maxmemory of ${limit}, too little to take over from ${primary}, which uses ${size}.`,
   makeRoom: 'Raise maxmemory, free some memory, or send it fewer keys.',

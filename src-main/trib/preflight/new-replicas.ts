@@ -3,17 +3,19 @@ import { refuseMissingDatabases } from '../databases.ts'
 import { settingOf } from '../node-settings.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { slotsOf } from '../../shared/slots.ts'
-import { TribRefusal } from '../refusal.ts'
+import { TribRefusal, withoutPrefix } from '../refusal.ts'
 import { mayLackCommands, serverFacts } from '../../client/server-facts.ts'
 import { connectAll, type TribNode } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
-import type { Message } from '../../shared/message.ts'
+import { firstLine, type Message } from '../../shared/message.ts'
 import { preflightMessages } from '../messages/preflight.ts'
 import { tribMessages } from '../messages/trib.ts'
+import { earlierEviction } from './eviction-settings.ts'
 import { refuseReplicaWithoutModules } from './module-keys.ts'
 import { replicaPersistenceWarnings } from './persistence.ts'
 import { areAlike, loadsAtReplica, payloadsOf } from './readable.ts'
 import { newLinks } from './replica-moves.ts'
+import { lackOfRoomAfterSync } from './successor.ts'
 
 /**
  * Asks whether the nodes that get another primary can hold its data. A replica that lacks one of its databases shuts down during the sync.
@@ -50,6 +52,10 @@ export async function preflightNewReplicas(
       ]
       await refuseMissingDatabases(primary, replica)
       await refuseReplicaWithoutModules(replica, primary, preflightMessages.chooseOtherPrimary)
+      const lack = members.has(nodeId)
+        ? undefined
+        : ((await earlierEviction(replica, primary)) ?? (await lackOfRoomAfterSync(replica, primary, true)))
+      if (lack !== undefined) warnings.push(withoutPrefix(firstLine(lack.parts[0]!)))
       if (await canFollow(replica, primary)) {
         if (members.has(nodeId)) warnings.push(...(await weakerCopyWarnings(replica, primary, kind === 'spread')))
         continue
@@ -77,7 +83,7 @@ async function weakerCopyWarnings(replica: TribNode, primary: TribNode, isOurCho
       throw new TribRefusal('TARGET_REFUSES', [tribMessages.errorWithAdvice(text, preflightMessages.makeAlike)])
     return [text]
   }
-  if (!isOurChoice) return []
+  if (!isOurChoice) return replicaPersistenceWarnings(primary, replica)
   const unknown =
     own.release && theirs.release ? undefined : preflightMessages.versionsUnknown(replica.name, primary.name)
   return [unknown, ...(await replicaPersistenceWarnings(primary, replica))].filter((text) => text !== undefined)

@@ -20,6 +20,7 @@ import type { Holder } from '../verify/snapshot.ts'
 import { refuseChangedSlots } from './changed-slots.ts'
 import { refuseEarlyFieldExpiry } from './clocks.ts'
 import type { ComingMove } from './coming-move.ts'
+import { refuseUnfitSuccessors } from './future-successors.ts'
 import { preflightMoves, type Preflight } from './moves.ts'
 import { changesTopology, refuseUnwritableNodesFiles } from './nodes-file.ts'
 import { refuseOpenSlots } from './open-slots.ts'
@@ -96,7 +97,7 @@ export async function preflightOperation(
 export async function recheckMembers(
   past: JournalState,
   direction: 'forward' | 'back',
-  { nodes }: OperationContext,
+  { nodes, settings }: OperationContext,
 ): Promise<void> {
   const steps = past.header.plan.steps.filter(
     (_, index) => !isBehind(index, direction, past) && (direction === 'forward' || past.begun.has(index)),
@@ -107,7 +108,9 @@ export async function recheckMembers(
     nodes.members.map(({ nodeId }) => nodeId),
   )
   await refuseUnwritableNodesFiles(steps, members)
-  if (direction === 'forward') await refuseUnsafeReplicaMoves(steps, members)
+  if (direction === 'back') return
+  await refuseUnsafeReplicaMoves(steps, members)
+  await refuseUnfitSuccessors({ kind: past.header.plan.kind, steps }, members, settings.allowsEviction === true)
 }
 
 /** A repair moves slots that are half moved. It has to begin even if the target refuses their keys, in order to turn them round. */

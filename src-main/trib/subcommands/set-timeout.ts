@@ -2,7 +2,7 @@ import { type NodeAddress, formatAddress } from '../../shared/address.ts'
 import { loadCluster } from '../cluster-view.ts'
 import type { TribListener } from '../event.ts'
 import { TribRefusal } from '../refusal.ts'
-import { serverWords } from '../server-words.ts'
+import { serverWords } from '../../client/server-words.ts'
 import { asRefusal } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
 

@@ -18,10 +18,9 @@ import { spreadLayout, type SpreadLayout } from '../plan/placement/spread-layout
 import { spreadSteps } from '../plan/placement/spread-steps.ts'
 import { stepWords } from '../plan/step-words.ts'
 import type { Step } from '../plan/step.ts'
-import { earlierEviction } from '../preflight/eviction-settings.ts'
+import { refuseStalled } from '../preflight/future-successors.ts'
 import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
-import { lackOfRoomAfterSync } from '../preflight/successor.ts'
-import { lackOfDisk, lackOfReplicas } from '../preflight/takes-writes.ts'
+import { lackOfReplicas } from '../preflight/takes-writes.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseUnfitSuccessor } from '../steps/failover.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -50,7 +49,7 @@ export function spread(request: SpreadRequest): Promise<ChangeOutcome> {
     const after = spreadLayout(before)
     const { steps, leastSynced } = spreadSteps(before, after.shards, await migratesReplicas(view))
     await refuseUnfitReplicas(view, before, steps, request)
-    await refuseSmallReplicas(view, before, after.shards, request)
+    await refuseTooFewReplicas(view, before, after.shards)
     const lines = steps.length === 0 ? [] : riskSentences(before, nameOf)
     for (const step of steps) if (step.do !== 'synced') lines.push(stepWords(step, nameOf))
     for (const text of lines) onEvent({ kind: 'note', text })
@@ -105,33 +104,19 @@ async function refuseUnfitReplicas(
           ...(settings && { settings }),
         })
       else await refuseUnsyncedReplica(...pair, { onEvent, signal })
+      await refuseStalled(...pair)
     }
 }
 
-/** Each node that joins another shard or takes over is compared with the primary that has the shard's keys now. */
-async function refuseSmallReplicas(
+async function refuseTooFewReplicas(
   view: ClusterView,
   before: readonly PlacedShard[],
   after: readonly PlacedShard[],
-  { settings }: SpreadRequest,
 ): Promise<void> {
-  const allowsEviction = settings?.allowsEviction === true
-  for (const [index, shard] of before.entries()) {
-    const primary = nodeOf(view, shard.primary.id)
-    const { primary: successor, replicas } = after[index]!
-    const lack =
-      successor.id === shard.primary.id ? undefined : await lackOfReplicas(nodeOf(view, successor.id), replicas.length)
+  for (const [index, { primary, replicas }] of after.entries()) {
+    if (primary.id === before[index]!.primary.id) continue
+    const lack = await lackOfReplicas(nodeOf(view, primary.id), replicas.length)
     if (lack !== undefined) throw new TribRefusal('TARGET_REFUSES', [tribMessages.error(lack)])
-    if (successor.id !== shard.primary.id && (await lackOfDisk(primary)))
-      throw new TribRefusal('NOT_SYNCED', [tribMessages.demotedCannotSave(primary.name)])
-    const presentIds = new Set(nodesOf(shard).map(({ id }) => id))
-    for (const { id } of nodesOf(after[index]!)) {
-      const [node, isNew] = [nodeOf(view, id), !presentIds.has(id)]
-      const refusal = isNew ? await lackOfRoomAfterSync(node, primary, allowsEviction) : undefined
-      if (refusal !== undefined) throw refusal
-      const eviction = !allowsEviction && (isNew || id === successor.id) && (await earlierEviction(node, primary))
-      if (eviction) throw eviction
-    }
   }
 }
 

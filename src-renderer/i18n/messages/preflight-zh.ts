@@ -113,6 +113,9 @@ export const preflightZh: Translations['preflight'] = {
   lacksRoom: (node, free, needed) => `${node} 距 maxmemory 还剩 ${free}，却将收到约 ${needed}。`,
   willEvict: (lack, policy) => `${lack}它会淘汰键（${policy}）。`,
   wouldEvict: (policy) => `它会淘汰键（${policy}）。请调高 maxmemory，或允许它淘汰键。`,
+  staysInShard: (replica, primary) => `      移动之后 ${primary} 将依赖 ${replica}，请先修复该副本。`,
+  appliesNothing: (replica) =>
+    `${replica} 没有应用主节点的写入。如果它处于 CLIENT PAUSE 状态，请用 CLIENT UNPAUSE 解除。`,
   shardTooLarge: (replica, limit, primary, size) =>
     `副本 ${replica} 的 maxmemory 为 ${limit}，不足以接替已使用 ${size} 的 ${primary}。`,
   makeRoom: '请调高 maxmemory、释放内存，或少迁入一些键。',

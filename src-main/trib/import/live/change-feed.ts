@@ -3,7 +3,7 @@ import { replyBytes, replyItems, type RespValue } from '../../../resp/reply-valu
 import { infoFields } from '../../../client/replies/info.ts'
 import { type NodeAddress, formatAddress } from '../../../shared/address.ts'
 import { NodeConnection } from '../../../client/node-connection.ts'
-import { serverWords } from '../../server-words.ts'
+import { serverWords } from '../../../client/server-words.ts'
 import { TribRefusal } from '../../refusal.ts'
 import type { NodeAccess } from '../../../client/target.ts'
 import { importMessages } from '../../messages/import.ts'

@@ -3,6 +3,7 @@ import { resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { english } from '../../../../src-main/shared/message.ts'
 import { makeChange, resumeOperation, rollBackOperation, type TribEvent } from '../../../../src-main/trib/api.ts'
+import { diagnoseLive } from '../../../tools/support/doctor.ts'
 import { variants } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
 import { temporaryFolder, trib } from '../../../unit/trib/command-line/paper-trib.ts'
@@ -64,10 +65,31 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
 
     it('joins no shard whose keys it would evict one day, unless that is allowed', async () => {
       const { nodes, address } = await unspread(kind)
+      const path = resolve(temporaryFolder(), 'plan.json')
+      expect(await problems(`spread --dry-run --plan-out ${path} ${address}`)).toBe('')
       await atAll(nodes.slice(2), 'config set maxmemory 100mb')
       await atAll(nodes.slice(2), 'config set maxmemory-policy allkeys-lru')
-      expect(await problems(`spread --dry-run ${address}`)).toContain(`would evict keys that ${address} keeps`)
-      expect(await problems(`spread --dry-run --allow-eviction ${address}`)).toBe('')
+      const replicate = `replicate ${address} ${await idOf(nodes[3])} ${await idOf(nodes[0])}`
+      for (const line of [`spread ${address}`, `spread --plan ${path} ${address}`, replicate]) {
+        expect(await problems(`${line} --yes`), line).toContain(`would evict keys that ${address} keeps`)
+        expect(await problems(`${line} --dry-run --allow-eviction`), line).toBe('')
+      }
+    })
+
+    it('stays if the other replica of its shard is paused, which the doctor reports', async () => {
+      const [[primary, spare, paused], [other]] = await placedCluster(kind, '234 34 42', {
+        'cluster-node-timeout': 5000,
+      })
+      const move = `replicate --yes ${primary.address} ${await idOf(spare)} ${await idOf(other)}`
+      await paused.call('client', 'pause', 100_000, 'write')
+      await primary.call('set', '{b}late', 'v')
+      expect(await diagnoseLive([primary.address], { sampleMs: 1000 })).toContainEqual(
+        expect.objectContaining({ rule: 'replica-lag', nodes: [paused.address] }),
+      )
+      for (const line of [move, `spread --yes ${primary.address}`])
+        expect(await problems(line), line).toContain(`${paused.address} applies no writes`)
+      await paused.call('client', 'unpause')
+      expect(await problems(move)).toBe('')
     })
 
     it('stays if it cannot save', async () => {

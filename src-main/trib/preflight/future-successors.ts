@@ -1,0 +1,103 @@
+import { setTimeout as delay } from 'node:timers/promises'
+import type { Message } from '../../shared/message.ts'
+import type { LoadedNode } from '../cluster-view.ts'
+import { infoOf } from '../import/live/info-of.ts'
+import { preflightMessages } from '../messages/preflight.ts'
+import { tribMessages } from '../messages/trib.ts'
+import type { OperationPlan } from '../plan/operation-plan.ts'
+import type { Step } from '../plan/step.ts'
+import { TribRefusal } from '../refusal.ts'
+import { readReplicaLink } from '../replica-link.ts'
+import type { TribNode } from '../trib-node.ts'
+import { earlierEviction } from './eviction-settings.ts'
+import { successorFaults } from './replica-sync.ts'
+import { lackOfRoomAfterSync } from './successor.ts'
+import { lackOfDisk } from './takes-writes.ts'
+
+const STALL_MS = 3000
+const POLL_MS = 100
+
+/**
+ * Moves of replicas decide which nodes take over at later failures. So those that join a shard, and those that are left in one, are checked
+ * as successors. It goes by the steps alone, so that it also holds for a saved or resumed plan.
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function refuseUnfitSuccessors(
+  { kind, steps }: Pick<OperationPlan, 'kind' | 'steps'>,
+  members: readonly LoadedNode[],
+  allowsEviction: boolean,
+): Promise<void> {
+  if (kind !== 'spread' && kind !== 'replicate') return
+  const [before, after] = [shardsAfter([], members), shardsAfter(steps, members)]
+  for (const {
+    node,
+    myself: { nodeId },
+  } of members) {
+    const primary = after.get(nodeId)
+    if (primary === undefined || primary === node) continue
+    const isNew = primary !== before.get(nodeId)
+    const takesOver = steps.some((step) => step.do === 'failover' && step.nodeId === nodeId)
+    if (takesOver && (await lackOfDisk(primary)))
+      throw new TribRefusal('NOT_SYNCED', [tribMessages.demotedCannotSave(primary.name)])
+    if (isNew || takesOver) await refusePaused(node)
+    const refusal = isNew ? await lackOfRoomAfterSync(node, primary, allowsEviction) : undefined
+    if (refusal !== undefined) throw refusal
+    const eviction = !allowsEviction && (isNew || takesOver) && (await earlierEviction(node, primary))
+    if (eviction) throw eviction
+  }
+  const donors = [...before].flatMap(([nodeId, primary]) => (primary && primary !== after.get(nodeId) ? [primary] : []))
+  for (const primary of new Set(donors)) {
+    const staying = members.filter(
+      ({ node, myself }) =>
+        node !== primary && [before, after].every((shards) => shards.get(myself.nodeId) === primary),
+    )
+    await refuseUnfitRest(staying, primary, allowsEviction)
+  }
+}
+
+/** For each member, the primary that now has the keys which it will have after these steps. */
+function shardsAfter(steps: readonly Step[], members: readonly LoadedNode[]): Map<string, TribNode | undefined> {
+  const nodes = new Map(members.map(({ myself, node }) => [myself.nodeId, node]))
+  const shards = new Map(members.map(({ myself }) => [myself.nodeId, nodes.get(myself.primaryId ?? myself.nodeId)]))
+  for (const step of steps) if (step.do === 'replicate') shards.set(step.nodeId, shards.get(step.primaryId))
+  return shards
+}
+
+/** Any of them may win the next election, unless it is barred. */
+async function refuseUnfitRest(
+  staying: readonly LoadedNode[],
+  primary: TribNode,
+  allowsEviction: boolean,
+): Promise<void> {
+  for (const { node } of staying.filter(({ myself }) => !myself.flags.has('nofailover'))) {
+    const link = await readReplicaLink(node, primary)
+    const why = preflightMessages.staysInShard(node.name, primary.name)
+    if (link.state !== 'synced') throw notSynced(link.sentence, why)
+    await refuseStalled(node, primary)
+    const faults = [...(await successorFaults(node, primary)), await earlierEviction(node, primary)]
+    const fault = faults.find((one) => one && !(allowsEviction && one.code === 'TARGET_REFUSES'))
+    if (fault) throw new TribRefusal(fault.code, [...fault.parts, why])
+  }
+}
+
+/** Under CLIENT PAUSE a replica keeps its link and sends acknowledgements, but applies nothing. @throws TribRefusal, ConnectFailure */
+export async function refuseStalled(replica: TribNode, primary: TribNode): Promise<void> {
+  await refusePaused(replica)
+  const applied = async (): Promise<number> => Number((await infoOf(replica, 'replication')).get('slave_repl_offset'))
+  const written = Number((await infoOf(primary, 'replication')).get('master_repl_offset'))
+  const first = await applied()
+  for (let waitedMs = 0; first < written && (await applied()) === first; waitedMs += POLL_MS) {
+    if (waitedMs >= STALL_MS) throw notSynced(preflightMessages.appliesNothing(replica.name))
+    await delay(POLL_MS)
+  }
+}
+
+/** Only Valkey 8.1 and later tell. */
+async function refusePaused(node: TribNode): Promise<void> {
+  if ((await infoOf(node, 'clients')).get('paused_reason') === 'client_pause')
+    throw notSynced(preflightMessages.appliesNothing(node.name))
+}
+
+function notSynced(fault: Message, ...more: Message[]): TribRefusal {
+  return new TribRefusal('NOT_SYNCED', [tribMessages.error(fault), ...more])
+}
