@@ -5,6 +5,7 @@ import { argumentsFor } from '../trib/change/change-arguments.ts'
 import { shellWord } from '../trib/shell-line.ts'
 import type { Deployment } from './deployment.ts'
 import type { FindingStep, NodeCommand, RemedyStep } from './finding.ts'
+import { type Cluster, clustersOf } from './rules/cluster/helpers/clusters.ts'
 import type { ServerSnapshot } from './snapshot.ts'
 
 /** How the user reached the servers. A remedy's commands ask for the password, so no report holds it. */
@@ -60,8 +61,12 @@ function sentinelLogin({ needsNoLogin }: ServerSnapshot, login: ShellLogin): Log
 }
 
 /** Where a plan can start: if possible at a primary with slots that has answered, and is not at fault. */
-export function workingAddress({ members }: Deployment, atFault: readonly string[]): string | undefined {
+export function workingAddress(deployment: Deployment, atFault: readonly string[]): string | undefined {
   const faulty = new Set(atFault)
+  // Several clusters can be named together. A lone node is none to start from.
+  const isConcerned = ({ members }: Cluster): boolean =>
+    members.size > 1 && [...members.values()].some(({ address }) => faulty.has(address))
+  const { members } = clustersOf(deployment).find(isConcerned) ?? deployment
   const working = [...members.values()].filter(({ isDown, failure }) => !isDown && failure === undefined)
   const others = working.filter(({ address }) => !faulty.has(address))
   return (others.find(({ server, slotRanges }) => server && slotRanges.length > 0) ?? others[0] ?? working[0])?.address

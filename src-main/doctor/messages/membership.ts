@@ -83,6 +83,10 @@ export const membershipRuleMessages = defineMessages('membershipRule', {
     `The cluster lists a node at ${node}, but the server there runs without cluster mode.`,
   noClusterModeImpact:
     'It accepts any key from clients that still use this address, and the cluster never gets those writes. Replicas that connect there replace their data with its.',
+  notOfCluster: (nodes: string) => `Not part of the cluster, and not fully checked: ${nodes}.`,
+  notOfClusterImpact: 'Unknown: faults of replication or failover there are not reported.',
+  oneDeploymentOnly: 'One run checks either a cluster, or servers without cluster mode and their sentinels.',
+  diagnoseApart: 'Run the doctor on these servers alone, and then on the cluster alone.',
   noClusterModeCause: 'The node was started without its configuration, or an unrelated server has got its address.',
   haveCopied: (nodes: string, source: string) =>
     `${nodes} and ${source} share a replication history. If that server is unrelated, the shard’s own keys are only in files from before.`,

@@ -12,7 +12,8 @@ export const sentinelRuleMessages = defineMessages('sentinelRule', {
     `The sentinels of ${group} elected no leader, probably because they count sentinels that are down.`,
   unlisted: (group: string) => `The sentinels of ${group} count a replica that no server lists.`,
   unlistedImpact: 'If it runs, a failover can promote it with old data or none, and all other servers then copy it.',
-  unlistedCause: 'It has replica-announced no, and no link to the primary.',
+  unlistedCause:
+    'It has replica-announced no, and no link to the primary. Or it announces another server’s address (replica-announce-ip).',
   findUnlisted:
     'Look up its address in the known-replica lines of a sentinel.conf. If it runs, give it replica-priority 0 until it has synced. Then run the doctor with that address too.',
   deadImpact: 'The others are enough to vote on a failover, but tolerate fewer further failures.',
@@ -107,6 +108,12 @@ export const sentinelRuleMessages = defineMessages('sentinelRule', {
     'The sentinels take running nodes for down. Clients that ask them may find no primary, and a real failure may not be handled.',
   downAfterReconnect:
     'Nothing while the sentinels’ connections last. After a restart or a failover, they take the server for down.',
+  cannotMonitor: (group: string, replicas: string) =>
+    `Sentinels of ${group} cannot monitor ${replicas}, and promote no such replica.`,
+  rightsCause:
+    'Their user probably lacks INFO or the channel __sentinel__:hello. Since Redis 7.0, a user has no channels unless its rules name some.',
+  grantMonitoring:
+    'ACL LOG at these replicas names the user and what was refused. If only sentinels use that user, give it +info +subscribe +publish &__sentinel__:hello at every data node, also in the ACL file. Otherwise give the sentinels a user of their own, since whoever can publish there can reconfigure them.',
   oldPasswordCause: 'Probably the password was changed on the servers, and not at the sentinels.',
   otherPassword: (sentinel: string, server: string) => `The auth-pass of ${sentinel} is no password of ${server}.`,
   replicasLate: (group: string, primary: string) =>

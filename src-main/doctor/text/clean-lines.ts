@@ -43,6 +43,7 @@ export function* cleanLines(line: string, number: number): Generator<Line> {
 function withoutMarkup(line: string): string {
   const text = (NODE_IN_TABLE.test(line) ? line.replaceAll('|', ' ') : line)
     .replace(/&(?:gt|lt|quot|amp);/g, (entity) => ENTITIES[entity]!)
+    .replace(/\^M\$?$/, '')
     .replace(BOLD, '$1')
     .replace(ODD_FLAG, (_, flag: string) => `,${asciiLower(flag)}`)
     .replace(/ {2,}/g, ' ')

@@ -17,7 +17,7 @@ export interface Copy {
 export type SyncLoss = 'none' | 'newer' | 'diverged' | 'unknown'
 
 /** An idle primary sends a PING every 10 s, which counts towards the offset. */
-const PING_BYTES = 14
+export const PING_BYTES = 14
 const MAX_IDLE_PINGS = 360
 /** No command makes a key with fewer bytes of the replication stream than this. */
 export const MIN_BYTES_PER_KEY = 7

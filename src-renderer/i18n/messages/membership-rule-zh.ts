@@ -66,6 +66,10 @@ export const membershipRuleZh: Translations['membershipRule'] = {
   noClusterMode: (node) => `集群在 ${node} 列有一个节点，但那里的服务器没有启用集群模式。`,
   noClusterModeImpact:
     '它会接受仍使用该地址的客户端写入的任何键，而集群得不到这些写入。连接到那里的副本会用它的数据替换自己的数据。',
+  notOfCluster: (nodes) => `不属于该集群，未得到完整检查：${nodes}。`,
+  notOfClusterImpact: '未知：这些服务器的复制或故障转移问题不会被报告。',
+  oneDeploymentOnly: '一次诊断只检查集群，或只检查未启用集群模式的服务器及其哨兵。',
+  diagnoseApart: '请先单独诊断这些服务器，再单独诊断集群。',
   noClusterModeCause: '该节点启动时没有加载自己的配置，或者一台无关的服务器得到了它的地址。',
   haveCopied: (nodes, source) =>
     `${nodes} 与 ${source} 有共同的复制历史。如果那是一台无关的服务器，该分片自己的键就只存在于此前的文件中。`,

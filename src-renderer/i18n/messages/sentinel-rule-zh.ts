@@ -10,7 +10,8 @@ export const sentinelRuleZh: Translations['sentinelRule'] = {
   notElected: (group) => `${group} 的哨兵未选出领导者，很可能是因为计入了已下线的哨兵。`,
   unlisted: (group) => `${group} 的哨兵计入了一个没有任何服务器列出的副本。`,
   unlistedImpact: '如果它仍在运行，故障转移可能提升这个数据陈旧或为空的副本，其他服务器随后都会复制它。',
-  unlistedCause: '它设置了 replica-announced no，且与主节点没有复制连接。',
+  unlistedCause:
+    '它设置了 replica-announced no，且与主节点没有复制连接；或者它通告了另一台服务器的地址（replica-announce-ip）。',
   findUnlisted:
     '请在 sentinel.conf 的 known-replica 行中查找它的地址。如果它在运行，在完成同步前将其 replica-priority 设为 0。然后加上该地址再次运行诊断。',
   deadImpact: '其余哨兵足以为故障转移投票，但能容忍的后续故障变少了。',
@@ -91,6 +92,11 @@ export const sentinelRuleZh: Translations['sentinelRule'] = {
   cannotLogIn: (group, nodes) => `${group} 的哨兵很可能无法登录 ${nodes}。`,
   seenAsDown: '哨兵将运行中的节点视为下线。向其查询的客户端可能找不到主节点，真正的故障也可能得不到处理。',
   downAfterReconnect: '在哨兵的连接保持期间没有影响。重启或故障转移之后，它们会认为该服务器已下线。',
+  cannotMonitor: (group, replicas) => `${group} 的哨兵无法监控 ${replicas}，也不会提升这样的副本。`,
+  rightsCause:
+    '哨兵所用的用户很可能缺少 INFO 或频道 __sentinel__:hello 的权限。从 Redis 7.0 起，规则中未指定频道的用户没有任何频道权限。',
+  grantMonitoring:
+    '这些副本的 ACL LOG 会列出用户和被拒绝的操作。如果只有哨兵使用该用户，请在每个数据节点（包括 ACL 文件）上授予它 +info +subscribe +publish &__sentinel__:hello。否则请为哨兵单独创建用户，因为能向该频道发布消息就能改变哨兵的配置。',
   oldPasswordCause: '很可能只在服务器上修改了密码，而没有在哨兵上修改。',
   otherPassword: (sentinel, server) => `${sentinel} 的 auth-pass 不是 ${server} 的密码。`,
   replicasLate: (group, primary) => `${group} 的故障转移已提升 ${primary}，但它的副本尚未跟随。`,

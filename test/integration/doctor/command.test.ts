@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { slotscope } from '../../tools/support/program.ts'
 import { startNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
@@ -45,6 +45,23 @@ describe.skipIf(isKindMissing('redis-server', 'slotscope doctor'))('slotscope do
   it('does not pass without the sentinels whose login it was given', async () => {
     const { code, stderr } = await doctor(address, '--sentinel-pass', 'other')
     expect([code, stderr]).toEqual([1, expect.stringContaining('No sentinel was found')])
+  })
+
+  it('does not repeat a password that a server without AUTH quotes', async () => {
+    const [other] = await startNodes('redis-server', 1, ['--rename-command', 'AUTH', 'LOGIN'])
+    onTestFinished(() => other.stop())
+    const { stdout } = await doctor(`127.0.0.1:${other.port}`, '-a', 'private-d')
+    expect(stdout).toContain("(ERR unknown command 'AUTH')")
+    expect(stdout).not.toContain('private-d')
+  })
+
+  it('does not pass it beside a cluster node, where its replication is not checked', async () => {
+    const [other] = await startNodes('redis-server', 1, ['--cluster-enabled', 'yes'])
+    onTestFinished(() => other.stop())
+    const { findings } = JSON.parse((await doctor(address, `127.0.0.1:${other.port}`, '--json')).stdout)
+    expect(findings).toContainEqual(
+      expect.objectContaining({ rule: 'mixed-deployments', severity: 'error', nodes: [address] }),
+    )
   })
 
   it('says which checks lacked a right', async () => {

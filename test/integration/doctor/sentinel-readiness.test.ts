@@ -40,6 +40,15 @@ describe.each(KINDS)('whether sentinels of %s could fail over', { timeout: 180_0
     expect(await empty.call('dbsize')).toBe(0)
   })
 
+  it('expects no promotion of a replica at which they may not subscribe', async () => {
+    const { primary, replica, sentinels } = await startGroup(kind)
+    await replica.call('acl', 'setuser', 'default', 'resetchannels')
+    await found('sentinel-rights', sentinels)
+    await until('an outage is predicted', async () => (await ifPrimaryFails(primary, sentinels)).outage === 'total')
+    await replica.call('acl', 'setuser', 'default', '&__sentinel__:hello')
+    await untilGone('sentinel-rights', sentinels)
+  })
+
   it('counts no vote of a sentinel that lacks the group, or has the primary at another address', async () => {
     const { primary, sentinels } = await startGroup(kind, { primaryArgs: ['--bind', '127.0.0.1', '127.0.0.2'] })
     const others = sentinels.slice(1)

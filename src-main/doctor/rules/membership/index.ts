@@ -8,6 +8,7 @@ import { forgottenReplica } from './forgotten-replica.ts'
 import { ghostNode } from './ghost-node.ts'
 import { loopbackAddress } from './loopback-address.ts'
 import { lostIdentity } from './lost-identity.ts'
+import { mixedDeployments } from './mixed-deployments.ts'
 import { nodesConfLost } from './nodes-conf-lost.ts'
 import { oldPrimaryAddress } from './old-primary-address.ts'
 import { sharedEndpoint } from './shared-endpoint.ts'
@@ -30,6 +31,7 @@ export const MEMBERSHIP_RULES: readonly Rule[] = [
   nodesConfLost,
   duplicateNodeId,
   clusterModeOff,
+  mixedDeployments,
   forgottenPrimary,
   forgottenReplica,
   ghostNode,

@@ -1,6 +1,8 @@
 import { formatAddress } from '../../../shared/address.ts'
 import { formatBytes } from '../../../shared/format.ts'
 import type { Message } from '../../../shared/message.ts'
+import { PING_BYTES } from '../../../topology/replication/sync-loss.ts'
+import { preflightMessages } from '../../../trib/messages/preflight.ts'
 import { listedReplicas } from '../../../trib/mover/replicas-word.ts'
 import { numberAt, quoteFields } from '../../fields.ts'
 import type { Problem } from '../../finding.ts'
@@ -15,12 +17,13 @@ const MUCH_LAG_BYTES = MB
 /** A replica acknowledges once a second. */
 const SILENT_S = 5
 const CUT_OFF_S = 15
+const STALL_MS = 500
 
 export const replicaLag: Rule = {
   name: 'replica-lag',
   reference: {
     finds:
-      'A replica that is 1 MB behind its primary in two samples, or that far behind and silent for 5 s, or behind at all and silent for 15 s.',
+      'A replica that is 1 MB behind its primary in two samples, or that far behind and silent for 5 s, or behind at all and silent for 15 s. Also one that is paused, or is behind and applies nothing between the samples.',
     remedy: 'Find what holds up the replica or the network.',
   },
   backup: 'needless',
@@ -37,8 +40,23 @@ function lastingLag({ replica, primary }: Link): Problem[] {
     gapBytes(replica.info, primary.info),
     gapBytes(replica.earlier?.info, primary.earlier?.info),
   )
-  if (lagBytes < MUCH_LAG_BYTES || replica.info?.get('master_link_status') === 'down') return []
-  return [problemOf(lagBytes, replica.address, primary, quoteFields(replica, 'slave_repl_offset'))]
+  if (replica.info?.get('master_link_status') === 'down') return []
+  const isStalled =
+    replica.info?.get('paused_reason') === 'client_pause' || (lagBytes > PING_BYTES && standsStill(replica))
+  if (lagBytes < MUCH_LAG_BYTES && !isStalled) return []
+  const problem = problemOf(
+    Math.max(0, lagBytes),
+    replica.address,
+    primary,
+    quoteFields(replica, 'slave_repl_offset', 'paused_reason'),
+  )
+  return [isStalled ? { ...problem, cause: preflightMessages.appliesNothing(replica.address) } : problem]
+}
+
+function standsStill({ info, earlier }: ServerSnapshot): boolean {
+  return (
+    (earlier?.elapsedMs ?? 0) >= STALL_MS && info?.get('slave_repl_offset') === earlier?.info?.get('slave_repl_offset')
+  )
 }
 
 function gapBytes(replica: Fields | undefined, primary: Fields | undefined): number {

@@ -14,6 +14,7 @@ import { sentinelNamesReplica } from './sentinel-names-replica.ts'
 import { sentinelNoReplica } from './sentinel-no-replica.ts'
 import { sentinelOldPassword } from './sentinel-old-password.ts'
 import { sentinelQuorum } from './sentinel-quorum.ts'
+import { sentinelRights } from './sentinel-rights.ts'
 import { sentinelSplit } from './sentinel-split.ts'
 import { sentinelTilt } from './sentinel-tilt.ts'
 import { sentinelWithoutGroup } from './sentinel-without-group.ts'
@@ -35,6 +36,7 @@ export const SENTINEL_RULES: readonly Rule[] = [
   sentinelNoReplica,
   sentinelOldPassword,
   sentinelQuorum,
+  sentinelRights,
   sentinelSplit,
   sentinelTilt,
   sentinelWithoutGroup,

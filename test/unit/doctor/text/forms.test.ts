@@ -17,6 +17,7 @@ const FORMS: Record<string, (text: string) => string | Buffer> = {
   'with tabs': (text) => text.replaceAll(' ', '\t'),
   'with no-break spaces': (text) => text.replaceAll(' ', '\u00a0 '),
   'in color': (text) => text.replace(/master|ok/g, '\x1b[01;31m\x1b[K$&\x1b[m'),
+  'with CR as an editor shows it': (text) => text.replace(/\r?\n/g, '^M\n'),
   'with CR': (text) => text.replaceAll('\n', '\r'),
   'with BOM and CRLF': (text) => `\ufeff${text.replaceAll('\n', '\r\n')}`,
   'in UTF-16LE': (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),

@@ -7,6 +7,8 @@ import type { Fields, MonitoredGroup, ServerSnapshot } from '../../../snapshot.t
 const RECENT_REPLY_MS = 5000
 /** Several pings in a row. The flag s_down comes only after down-after-milliseconds. */
 const REPEATED_ERRORS_MS = 3000
+/** Three rounds of INFO. */
+const INFO_VALIDITY_MS = 30_000
 /** Sentinels make a former primary a replica within 8 s and one round of INFO, which is 10 s. */
 export const CONVERSION_MS = 30_000
 
@@ -47,6 +49,13 @@ export function getsErrors(row: Fields): boolean {
   const replyAgeMs = numberAt(row, 'last-ping-reply') ?? Infinity
   const failingMs = (numberAt(row, 'last-ok-ping-reply') ?? 0) - replyAgeMs
   return replyAgeMs < RECENT_REPLY_MS && failingMs > (isDown(row) ? 500 : REPEATED_ERRORS_MS)
+}
+
+/** A sentinel promotes no replica at which it cannot subscribe, or whose INFO is old (sentinelSelectSlave). */
+export function lacksRights(replica: Fields, server: ServerSnapshot | undefined): boolean {
+  const answers = !isDown(replica) && (numberAt(replica, 'last-ok-ping-reply') ?? Infinity) < RECENT_REPLY_MS
+  const isUnwatched = hasFlag(replica, 'disconnected') || (numberAt(replica, 'info-refresh') ?? 0) > INFO_VALIDITY_MS
+  return answers && isUnwatched && server?.info?.has('errorstat_NOPERM') === true
 }
 
 /** For how long a replica has told the sentinel that it is a primary. */
