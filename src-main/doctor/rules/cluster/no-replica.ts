@@ -1,4 +1,7 @@
+import { releaseOf } from '../../../client/server-facts.ts'
+import { greatest } from '../../../shared/extremes.ts'
 import type { Deployment, Shard } from '../../deployment.ts'
+import { numberAt } from '../../fields.ts'
 import type { Problem, RemedyStep } from '../../finding.ts'
 import type { Member } from '../../member.ts'
 import { clusterRuleMessages } from '../../messages/cluster.ts'
@@ -6,6 +9,7 @@ import { hasFailoverOff, placementOf } from '../../placement.ts'
 import type { Rule } from '../../rule.ts'
 import { toldBy } from '../replication/helpers/links.ts'
 import { hasDiverged } from '../replication/replica-diverged.ts'
+import { hasLikeSettings } from '../replication/settings-differ.ts'
 import { nodeList } from '../server/helpers/node-list.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
 import { type Cluster, clustersOf, gapsOf, isWhole } from './helpers/clusters.ts'
@@ -17,7 +21,8 @@ export const noReplica: Rule = {
   reference: {
     finds:
       'Primaries with slots and no working replica. It is only a note if text lists no replica at all, as after `grep master`.',
-    remedy: 'Move a spare replica with `trib replicate`, or add one with `trib add-node`.',
+    remedy:
+      'Move a spare replica with `trib replicate` if its shard is healthy and the nodes are set up alike, or add one with `trib add-node`.',
   },
   kinds: ['cluster'],
   needs: ['CLUSTER NODES'],
@@ -51,23 +56,43 @@ function movesTo(bare: readonly Member[], donors: readonly Shard[], deployment: 
   const places = new Map(placementOf(deployment).nodes.map((node) => [node.id, node]))
   const distance = (a: Member, b: Member): number =>
     (['host', 'zone'] as const).filter((kind) => places.get(a.id)?.[kind] !== places.get(b.id)?.[kind]).length
-  const spares = donors.flatMap((shard) =>
-    fitReplicas(shard)
-      .sort((a, b) => distance(a, shard.primary) - distance(b, shard.primary))
-      .slice(0, -1),
-  )
+  const spares = donors
+    .filter(canSpare)
+    .flatMap((shard) =>
+      shard.replicas
+        .toSorted((a, b) => distance(a, shard.primary) - distance(b, shard.primary))
+        .slice(0, -1 - replicasToWrite(shard)),
+    )
   return bare.flatMap((primary) => {
-    const spare = spares.sort((a, b) => distance(b, primary) - distance(a, primary)).shift()
+    const spare = spares.sort((a, b) => distance(b, primary) - distance(a, primary)).find((one) => isLike(one, primary))
+    if (spare) spares.splice(spares.indexOf(spare), 1)
     return spare ? [moveStep(spare, primary)] : []
   })
 }
 
-function fitReplicas({ primary, replicas }: Shard): Member[] {
-  return replicas
-    .filter((replica) => isWorking(replica) && replica.failure === undefined && linkDownSeconds(replica) === 0)
-    .filter(
-      (replica) => !hasFailoverOff(replica) && !hasDiverged({ replica: toldBy(replica), primary: toldBy(primary) }),
-    )
+/** Otherwise the one that moves may be the one that its shard depends on. */
+function canSpare({ primary, replicas }: Shard): boolean {
+  return replicas.every((replica) => isFit(replica, primary) && isLike(replica, primary) && isLike(primary, replica))
+}
+
+function isFit(replica: Member, primary: Member): boolean {
+  return (
+    isWorking(replica) &&
+    replica.failure === undefined &&
+    linkDownSeconds(replica) === 0 &&
+    !hasFailoverOff(replica) &&
+    !hasDiverged({ replica: toldBy(replica), primary: toldBy(primary) })
+  )
+}
+
+function isLike(one: Member, other: Member): boolean {
+  const [own, theirs] = [one, other].map(({ server }) => server?.info && releaseOf(server.info))
+  return (!own || !theirs || own === theirs) && hasLikeSettings({ replica: toldBy(one), primary: toldBy(other) })
+}
+
+/** A shard needs these beside the replica that takes over. */
+function replicasToWrite({ primary, replicas }: Shard): number {
+  return greatest([primary, ...replicas].map(({ server }) => numberAt(server?.config, 'min-replicas-to-write') ?? 0))
 }
 
 function moveStep(replica: Member, primary: Member): RemedyStep {

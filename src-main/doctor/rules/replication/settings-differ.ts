@@ -56,6 +56,11 @@ export const settingsDiffer: Rule = {
   },
 }
 
+/** Whether that server would replace the other with no change that clients notice, as far as their settings are known. */
+export function hasLikeSettings(link: Link): boolean {
+  return !differencesOf(link).some((each) => each.name !== 'databases' && hurts(each))
+}
+
 function differencesOf(link: Link): Difference[] {
   const [own, theirs] = [link.replica, link.primary].map(({ info }) => info && releaseOf(info))
   return [...(link.primary.config ?? [])]

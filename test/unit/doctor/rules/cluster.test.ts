@@ -175,6 +175,18 @@ describe('the layout', () => {
     expect([findings, plans(findings)]).toMatchObject([[{ rule, value }], [{ kind }]])
   })
 
+  it.each([
+    ['nothing is special', {}, 1],
+    ['its shard needs it for writes', { b: { 'min-replicas-to-write': 1 } }, 0],
+    ['it has the only files of its shard', { d: { appendonly: 'yes' } }, 0],
+    ['the primary has more memory', { a: { maxmemory: 9000 } }, 0],
+  ])('decides on moving a spare replica if %s', (_, settings, moveCount) => {
+    const servers = [...'abcdef'].map((name) =>
+      node(name, { d: replica('b') }, { config: { appendonly: 'no', save: '', maxmemory: 1000, ...settings[name] } }),
+    )
+    expect(plans(live(...servers))).toHaveLength(moveCount)
+  })
+
   it('shows views that differ', () => {
     expect(live(node('a'), node('b'), node('f', { a: primary('0-5461'), b: primary('5462-10922') }))).toMatchObject([
       { rule: 'views-differ', value: 2 },
