@@ -27,6 +27,8 @@ export interface Rule {
   readonly defersRemedies?: boolean
   /** Its findings leave open which server has which shard's data. Other remedies rest on a guess then, so they are held. */
   readonly holdsOtherRemedies?: boolean
+  /** Its remedy repairs nothing, and only prevents a loss. So it gets the backup, but no decision. */
+  readonly onlyProtects?: boolean
   /** Pure. Missing evidence is never a problem. */
   check(deployment: Deployment): Problem[]
 }

@@ -168,6 +168,12 @@ export const membershipRuleMessages = defineMessages('membershipRule', {
     'Without cluster-announce-ip, a node is listed at the source address of its bus connection, which NAT or a sidecar can change.',
   announceOwnIps: (nodes: string) =>
     `At each of ${nodes}, set cluster-announce-ip to its own IP, which all nodes and clients must reach.`,
+  dialsOtherShard: (replica: string, other: string) =>
+    `${replica} is trying to copy ${other}, which belongs to another shard.`,
+  dialsOtherShardImpact:
+    'It drops its own shard’s keys once that node gets a link or takes over, which any other repair can cause.',
+  restoreLoginLater: (replica: string) =>
+    `Run the doctor again, and repair the rest. Give ${replica} its former masteruser and masterauth back only once it has taken over, or master_host in its INFO is the present address of its own primary.`,
   wrongPrimaryCause:
     "A node of another shard probably got its primary's old address. Replication does not check node ids.",
   barWrongCopy:

@@ -98,6 +98,7 @@ export class Safeguards {
 
   remedyOf(problem: Problem, rule: Rule): RemedyStep[] {
     const { remedy, severity } = problem
+    if (rule.onlyProtects) return remedy.toSpliced(afterUrgent(remedy), 0, backupStep([], this.#hazards.backupCautions))
     const changes = remedy.filter((step) => mayChangeCopies(step) && savedBy(step).length === 0)
     const isAdvice = severity === 'info' && !remedy.some((step) => mayChangeCopies(step) || step.startsServer)
     if (remedy.length === 0 || isAdvice) return [...remedy]

@@ -3,9 +3,10 @@ import type { RemedyStep } from '../finding.ts'
 
 const PROMOTION = /^(REPLICAOF NO ONE|CLUSTER FAILOVER)/
 const PRIORITY = /^CONFIG SET replica-priority [^0]/
-const HARMLESS = /^(CLUSTER (NODES|LINKS)|CONFIG SET (replica-priority 0|cluster-replica-no-failover yes))$/
+const HARMLESS =
+  /^(CLUSTER (NODES|LINKS)|CONFIG SET (replica-priority 0|master(user|auth) no-sync|cluster-replica-no-failover yes))$/
 const PROTECTION =
-  /^CONFIG SET (replica-priority 0|(cluster-replica-no-failover|replica-ignore-disk-write-errors) yes)$/
+  /^CONFIG SET (replica-priority 0|master(user|auth) no-sync|(cluster-replica-no-failover|replica-ignore-disk-write-errors) yes)$/
 const SAVE = /^(BG)?SAVE/
 const PERSISTENCE = /^CONFIG SET (appendonly yes|save .)/
 const SENTINEL_FAILOVER = /^SENTINEL FAILOVER/

@@ -114,6 +114,12 @@ export const repairMessages = defineMessages('repair', {
     `${count} of the primaries did not answer, and may have new addresses. Name those with --look-at host:port,host:port, or as addresses of the connection. Then no slot has to be given away.`,
   wouldDropKeys: (primary: string, keyCount: number, node: string, copyCount: number) =>
     `Primary ${primary} has ${keyCount} keys, and ${node} has ${copyCount} of the same slots, which it would drop once they meet.`,
+  wouldCopyOtherShard: (replica: string, keyCount: number, other: string) =>
+    `${replica} takes ${other}, a node of another shard, for its primary. It drops its ${keyCount} keys once that node gets a link or takes over.`,
+  blockLogin:
+    '    Before anything else, note its masteruser and masterauth, CONFIG SET both to no-sync, and back it up. Set them back once it has taken over, or follows its own primary. Where CONFIG is not allowed, back it up and stop it.',
+  hasForeignKeys: (replica: string, keyCount: number) =>
+    `${replica} would drop its ${keyCount} keys, none of which is in its primary’s slots. It may have copied another shard, so do not promote it.`,
   slotsDisputed: (node: string, keyCount: number, other: string, otherCount: number) =>
     `${node} (${keyCount} keys) and ${other} (${otherCount} keys) claim some of the same slots. Once they meet, ${node} may delete its keys in those.`,
   restoreDisputed: '    After the nodes have joined, restore from those files the keys that are missing.',
@@ -130,7 +136,7 @@ export const repairMessages = defineMessages('repair', {
   mayStayBarred: (nodeId: string) =>
     `Node ${nodeId} was not found. If it comes back without a restart, set its cluster-replica-no-failover to no once it has synced.`,
   secureBoth:
-    '    First copy the files of both elsewhere. Then stop the clients, SAVE each one that has keys or functions, and copy the new files too.',
+    '    First copy the files of all nodes elsewhere. Then stop the clients, SAVE each one that has keys or functions, and copy the new files too.',
   mayIgnoreSnapshot: (node: string) =>
     `${node} is empty. With appendonly yes it does not load its RDB file, which may hold its data, and which a sync overwrites.`,
   loadSnapshot:

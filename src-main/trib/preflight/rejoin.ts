@@ -1,30 +1,19 @@
 import type { ClusterNodeLine } from '../../client/replies/nodes.ts'
 import type { Message } from '../../shared/message.ts'
-import { rangesOverlap, rangesText } from '../../shared/slots.ts'
+import { rangesOverlap } from '../../shared/slots.ts'
 import { hasMissedReshard } from '../../topology/replication/missed-reshard.ts'
 import {
-  type Copy,
   hasAllWrites,
   hasLaterDeletions,
   hasLiveLink,
   isEmptyCopy,
   syncLoss,
 } from '../../topology/replication/sync-loss.ts'
-import type { LoadedNode } from '../cluster-view.ts'
-import { copyOf } from '../databases.ts'
+import type { FoundNode } from '../join/node-search.ts'
 import { missingMovedKeys } from '../last-copies.ts'
 import { repairMessages } from '../messages/repair.ts'
 import { TribRefusal } from '../refusal.ts'
-import { shardKeyCount } from '../replica-link.ts'
-
-type Holder = Omit<LoadedNode, 'info'> &
-  Copy & {
-    /** It is a replica with keys outside its primary's slots: of an open slot, or of another shard. */
-    readonly hasOtherKeys: boolean
-  }
-
-/** The first will copy the second. */
-export type Sync = readonly [replica: Holder, primary: Holder]
+import { followersOf, isFound, misdirected, rivalsOf, withCopy, type Holder, type Sync } from './rejoin-copies.ts'
 
 export interface Risk {
   /** The node whose data would go. */
@@ -44,10 +33,13 @@ export interface Risk {
  * @throws TribRefusal NOT_SYNCED, ConnectFailure
  */
 export async function refuseLossyRejoin(
-  members: readonly LoadedNode[],
+  members: readonly FoundNode[],
   acceptedIds: readonly string[] | 'all' = [],
 ): Promise<Risk[]> {
   const holders = await Promise.all(members.map(withCopy))
+  // Nobody gains by that loss, so it cannot be accepted.
+  const orphans = misdirected(holders).filter(([{ myself }]) => !isFound(myself.primaryId, holders))
+  if (orphans.length > 0) throw new TribRefusal('NOT_SYNCED', orphans.flatMap(blockingAdvice))
   // Also those without slots: one that is getting its first has keys already.
   const primaries = holders.filter(({ myself }) => myself.role === 'primary')
   const risks = [
@@ -66,7 +58,7 @@ export async function refuseLossyRejoin(
 }
 
 /** The syncs that will replace data, apart from those whose copies have to be equal. @throws TribRefusal, ConnectFailure */
-export async function syncsWithData(members: readonly LoadedNode[], risks: readonly Risk[]): Promise<Sync[]> {
+export async function syncsWithData(members: readonly FoundNode[], risks: readonly Risk[]): Promise<Sync[]> {
   const holders = await Promise.all(members.map(withCopy))
   return holders
     .filter(({ myself }) => myself.role === 'primary')
@@ -80,18 +72,8 @@ export function lossRefusal(losses: readonly Risk[]): TribRefusal {
   return new TribRefusal('NOT_SYNCED', [...lines, repairMessages.acceptLoss])
 }
 
-/** @throws TribRefusal NOT_SYNCED */
-export function refuseLoading(nodes: readonly string[]): void {
-  if (nodes.length > 0) throw new TribRefusal('NOT_SYNCED', [repairMessages.stillLoading(nodes.join(', '))])
-}
-
-async function withCopy(member: LoadedNode): Promise<Holder> {
-  const { node, myself } = member
-  const { info, keyCount } = await copyOf(node)
-  if (info.get('loading') === '1') refuseLoading([node.name])
-  const isLinked = info.get('master_link_status') === 'up'
-  const hasOtherKeys = myself.role === 'replica' && !isLinked && (await shardKeyCount(node)) < keyCount
-  return { ...member, keyCount, info, hasOtherKeys }
+function blockingAdvice([{ node, keyCount }, other]: Sync): Message[] {
+  return [repairMessages.wouldCopyOtherShard(node.name, keyCount, other.node.name), repairMessages.blockLogin]
 }
 
 /** Once the voters have met, they declare that primary failed and may elect the replica, whatever it holds. */
@@ -141,6 +123,12 @@ function droppedCopies(primary: Holder, holders: readonly Holder[]): Risk[] {
   const best = unproven.find((one) => unproven.every((other) => one === other || hasAllWrites(one, other)))
   return (best ? [best] : unproven).map((follower) => {
     const { node, myself, keyCount } = follower
+    if (follower.hasOnlyOtherKeys && primary.myself.slotRanges.length > 0)
+      return {
+        nodeId: myself.nodeId,
+        text: repairMessages.hasForeignKeys(node.name, keyCount),
+        advice: [repairMessages.secureBoth, repairMessages.restoreDisputed],
+      }
     const isUnknown = syncLoss(follower, primary) === 'unknown'
     const describe = isUnknown ? repairMessages.copiesNotCompared : repairMessages.wouldDropKeys
     const isLatest = follower === best && hasAllWrites(follower, primary) && !isUnknown && !follower.hasOtherKeys
@@ -153,6 +141,7 @@ function droppedCopies(primary: Holder, holders: readonly Holder[]): Risk[] {
       !hasMissedReshard(follower.lines, primary.myself.nodeId, primary.myself.slotRanges)
     const wasReplaced = myself.role === 'primary' && BigInt(myself.configEpoch) < BigInt(primary.myself.configEpoch)
     const advice = [
+      ...misdirected(holders).flatMap(blockingAdvice),
       ...(wasReplaced ? [repairMessages.wasReplaced(node.name, primary.node.name)] : []),
       isLatest ? repairMessages.hasLaterWrites(node.name) : repairMessages.eitherMayBeLater,
       repairMessages.secureBoth,
@@ -213,23 +202,6 @@ function otherClaims({ myself }: Holder, holders: readonly Holder[]): ClusterNod
   )
 }
 
-/** Its replicas, the primaries that may lose their slots to it, and their replicas. None if it will lose its own. */
-function followersOf(primary: Holder, holders: readonly Holder[]): Holder[] {
-  const rivals = rivalsOf(primary, holders)
-  if (rivals.some(({ myself }) => BigInt(myself.configEpoch) > BigInt(primary.myself.configEpoch))) return []
-  // A replica that was down during a failover still follows the former primary, which is a replica itself now.
-  const shard = new Set([primary, ...rivals])
-  for (const { myself } of shard)
-    for (const each of holders) if (each.myself.primaryId === myself.nodeId) shard.add(each)
-  return [...shard].slice(1)
-}
-
-/** The primaries that claim exactly its slots, as after a failover that one of them has missed. */
-function rivalsOf(primary: Holder, holders: readonly Holder[]): Holder[] {
-  const slots = rangesText(primary.myself.slotRanges)
-  return holders.filter((other) => other !== primary && slots !== '' && rangesText(other.myself.slotRanges) === slots)
-}
-
 /** A primary deletes the keys of each slot that it loses. Of two with one epoch, one takes a new one, which then beats all others. */
 function disputedSlots(primary: Holder, primaries: readonly Holder[]): Risk[] {
   const epochOf = ({ myself }: Holder): bigint => BigInt(myself.configEpoch)
@@ -247,8 +219,4 @@ function disputedSlots(primary: Holder, primaries: readonly Holder[]): Risk[] {
       text: repairMessages.slotsDisputed(primary.node.name, primary.keyCount, other.node.name, other.keyCount),
       advice: [repairMessages.secureBoth, repairMessages.restoreDisputed],
     }))
-}
-
-function isFound(nodeId: string | undefined, holders: readonly Holder[]): boolean {
-  return holders.some(({ myself }) => myself.nodeId === nodeId)
 }

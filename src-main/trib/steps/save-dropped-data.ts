@@ -5,7 +5,7 @@ import { notIn } from '../function-libraries.ts'
 import { listedKeys } from '../key-scan.ts'
 import { repairMessages } from '../messages/repair.ts'
 import type { StepContext } from '../operation/operation-context.ts'
-import type { Sync } from '../preflight/rejoin.ts'
+import type { Sync } from '../preflight/rejoin-copies.ts'
 import { refuseStopped, TribRefusal } from '../refusal.ts'
 import { differentKeys, librariesOfBoth, portionsForBoth, readableDatabases, type Pair } from '../replica-difference.ts'
 

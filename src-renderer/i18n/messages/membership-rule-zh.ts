@@ -139,6 +139,10 @@ export const membershipRuleZh: Translations['membershipRule'] = {
   listsWrongly: (viewers, nodes) => `${viewers} 为 ${nodes} 列出的地址没有响应。`,
   listsWronglyCause: '未设置 cluster-announce-ip 时，节点按其总线连接的源地址列出，而 NAT 或边车代理可能改变该地址。',
   announceOwnIps: (nodes) => `在 ${nodes} 上分别把 cluster-announce-ip 设为各自的 IP，所有节点和客户端都须能访问它。`,
+  dialsOtherShard: (replica, other) => `${replica} 正在尝试复制属于另一个分片的 ${other}。`,
+  dialsOtherShardImpact: '一旦那个节点恢复复制连接或接替主节点，它就会丢弃本分片的键，而其他任何修复都可能触发这一点。',
+  restoreLoginLater: (replica) =>
+    `请再次诊断并修复其余问题。只有在 ${replica} 已接替主节点，或其 INFO 中的 master_host 已是自己主节点的当前地址之后，才恢复它原来的 masteruser 和 masterauth。`,
   wrongPrimaryCause: '很可能是另一个分片的节点得到了其主节点的旧地址。复制不会检查节点 ID。',
   barWrongCopy: '禁止该副本接管，也不要提升它。等它有了本分片的键之后，请把该设置改回 no。',
   bringPrimaryBack: (nodeId) =>

@@ -78,6 +78,12 @@ export const repairZh: Translations['repair'] = {
     `有 ${count} 个主节点没有响应，可能换了地址。请把新地址加入连接，或用 --look-at 指定，这样就不必放弃任何槽。`,
   wouldDropKeys: (primary, keyCount, node, copyCount) =>
     `主节点 ${primary} 有 ${keyCount} 个键，而 ${node} 在相同的槽中有 ${copyCount} 个；两者恢复联系后，后者会丢弃这些键。`,
+  wouldCopyOtherShard: (replica, keyCount, other) =>
+    `${replica} 把另一个分片的节点 ${other} 当成了主节点。一旦那个节点恢复复制连接或接替主节点，它就会丢弃自己的 ${keyCount} 个键。`,
+  blockLogin:
+    '    请首先记下它的 masteruser 和 masterauth，用 CONFIG SET 把两者都设为 no-sync，并备份它。等它接替主节点或跟随自己的主节点后再改回。如果不允许使用 CONFIG，请先备份再停止它。',
+  hasForeignKeys: (replica, keyCount) =>
+    `${replica} 将丢弃它的 ${keyCount} 个键，这些键都不在其主节点的槽中。它可能复制了另一个分片，请勿提升它。`,
   slotsDisputed: (node, keyCount, other, otherCount) =>
     `${node}（${keyCount} 个键）和 ${other}（${otherCount} 个键）声明了部分相同的槽。互联之后，${node} 可能删除它在这些槽中的键。`,
   restoreDisputed: '节点互联之后，请从这些文件恢复缺失的键。',
@@ -93,7 +99,7 @@ export const repairZh: Translations['repair'] = {
     `操作 ${operationId} 尚未完成，自动故障转移可能仍处于关闭状态。本次修复会重新开启它，找不到主节点的副本除外。`,
   mayStayBarred: (nodeId) =>
     `没有找到节点 ${nodeId}。如果它未经重启就恢复，请在同步完成后把它的 cluster-replica-no-failover 设为 no。`,
-  secureBoth: '请先把两者的文件复制到别处，再停止客户端，在有键或函数的节点上执行 SAVE，并把新文件也复制走。',
+  secureBoth: '请先把所有节点的文件复制到别处，再停止客户端，在有键或函数的节点上执行 SAVE，并把新文件也复制走。',
   mayIgnoreSnapshot: (node) =>
     `${node} 是空的。appendonly 为 yes 时它不会加载 RDB 文件，而该文件可能保存着它的数据，同步会覆盖该文件。`,
   loadSnapshot:

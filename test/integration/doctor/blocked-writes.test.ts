@@ -57,6 +57,18 @@ describeKinds((kind) => {
     expect(await primary.call('incr', 'new')).toBe(2)
   })
 
+  it('aborts a FAILOVER whose target has died, while another replica is connected', async () => {
+    const [[primary, target], [other]] = await Promise.all([startPair(kind), startTwo(kind)])
+    await follow(other, primary)
+    await untilInfo(primary, `port=${other.port},state=online`)
+    target.process.child.kill('SIGSTOP')
+    await primary.call('set', 'new', 1)
+    await primary.call('failover', 'to', '127.0.0.1', target.port)
+    await target.crash()
+    await applyRemedy(await found('writes-paused', [primary]))
+    expect(await primary.call('incr', 'new')).toBe(2)
+  })
+
   it('notices at the primary that a replica is turned away', async () => {
     const [primary, replica] = await startTwo(kind)
     await set(primary, 'requirepass', 'secret')

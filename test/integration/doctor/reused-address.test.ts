@@ -1,8 +1,8 @@
 import { expect } from 'vitest'
-import { diagnoseLive } from '../../tools/support/doctor.ts'
+import { applyRemedy, diagnoseLive } from '../../tools/support/doctor.ts'
 import { KEYS_PER_SHARD, type Pod } from '../../tools/support/pod-cluster.ts'
 import { until } from '../../tools/support/until.ts'
-import { causes, describePods, trib, untilListed } from './pod-stories.ts'
+import { addresses, causes, describePods, restartAt, trib, untilListed } from './pod-stories.ts'
 
 /** The primary stops, and an empty server that is no member gets its IP. The primary's files stay as they are. */
 async function replaceByOutsider([a, b, primary, replica]: Pod[], ...settings: string[]): Promise<void> {
@@ -35,6 +35,28 @@ describePods((story) => {
     const rules = async () => causes(await diagnoseLive([a.address])).sort()
     await until('both are found', async () => (await rules()).join() === 'cluster-mode-off,wrong-primary')
     expect(await trib('fix', a)).toEqual({ code: 1, text: expect.stringContaining('has had a link since') })
+  })
+
+  story('a replica keeps its keys although another shard’s node has its primary’s address', async (pods, cluster) => {
+    const [a, b, primary, replica] = pods
+    const [running, oldIp] = [[a, b, replica], primary.ip]
+    await Promise.all(pods.map((pod) => pod.kill()))
+    await primary.moveTo(cluster.newIp())
+    const settings = '--cluster-replica-no-failover yes --user default on nopass ~* +@all -psync -sync'.split(' ')
+    for (const pod of running) await pod.setBusBlocked(true)
+    await restartAt(running, [oldIp, cluster.newIp(), cluster.newIp()], ...settings)
+    await untilListed([replica], /fail/)
+    expect(await trib('fix', b, '--look-at', addresses(running).join())).toEqual({
+      code: 1,
+      text: expect.stringContaining('a node of another shard'),
+    })
+    const [first] = await diagnoseLive(addresses(running))
+    expect(first.rule).toBe('misdirected-replica')
+    await applyRemedy(first)
+    await a.call('ACL', 'SETUSER', 'default', '+@all')
+    await until('its login has failed', async () => /errorstat_WRONGPASS:count=[2-9]/.test(await a.call('INFO', 'all')))
+    expect(await replica.call('DBSIZE')).toBe(String(KEYS_PER_SHARD))
+    expect(causes(await diagnoseLive(addresses(running)))).not.toContain('misdirected-replica')
   })
 
   story('a dry run of fix plans only the promotion for a lost primary with a good replica', async (pods) => {

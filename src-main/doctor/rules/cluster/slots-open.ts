@@ -1,3 +1,4 @@
+import { rangesHave } from '../../../shared/slots.ts'
 import type { Problem } from '../../finding.ts'
 import type { Member } from '../../member.ts'
 import { clusterRuleMessages } from '../../messages/cluster.ts'
@@ -12,7 +13,7 @@ export const slotsOpen: Rule = {
   name: 'slots-open',
   reference: {
     finds:
-      'Slots that are migrating or importing while no reshard is seen. Text cannot tell whether one is under way. It is an error if the node at the other end has become a replica, or is down and has no slots.',
+      'Slots that are migrating or importing while no reshard is seen. Text cannot tell whether one is under way. It is an error if the node at the other end has become a replica, is not importing, or is down and has no slots.',
     remedy: '`trib fix`, once no tool is moving slots.',
   },
   kinds: ['cluster'],
@@ -31,10 +32,12 @@ function inCluster(cluster: Cluster): Problem[] {
   // The loss of one with slots is an error of another rule.
   const down = peers.filter((peer) => peer.isDown && !hasSlots(peer))
   const isBroken = peers.some(({ role }) => role === 'replica')
-  const impact = isBroken ? clusterRuleMessages.openAfterFailover : clusterRuleMessages.openImpact
+  const isCircular = cluster.source === 'live' && open.some((member) => lacksImporter(member, cluster))
+  const usual = isCircular ? clusterRuleMessages.openWithoutImporter : clusterRuleMessages.openImpact
+  const impact = isBroken ? clusterRuleMessages.openAfterFailover : usual
   return [
     {
-      severity: isBroken || down.length > 0 ? 'error' : 'warning',
+      severity: isBroken || isCircular || down.length > 0 ? 'error' : 'warning',
       nodes: addressesOf(open),
       summary: clusterRuleMessages.slotsOpen(value),
       impact: down.length > 0 ? clusterRuleMessages.openEndDown(nodeList(down)) : impact,
@@ -46,6 +49,19 @@ function inCluster(cluster: Cluster): Problem[] {
       value,
     },
   ]
+}
+
+function lacksImporter({ listings }: Member, { members }: Cluster): boolean {
+  return listings
+    .flatMap(({ line }) => line.migrating)
+    .some(({ slot, toNodeId }) => {
+      const target = members.get(toNodeId)
+      return (
+        target?.server?.view !== undefined &&
+        !openSlotsOf(target).includes(slot) &&
+        !rangesHave(target.slotRanges, slot)
+      )
+    })
 }
 
 function peerIdsOf({ listings }: Member): string[] {

@@ -8,6 +8,7 @@ import { forgottenReplica } from './forgotten-replica.ts'
 import { ghostNode } from './ghost-node.ts'
 import { loopbackAddress } from './loopback-address.ts'
 import { lostIdentity } from './lost-identity.ts'
+import { misdirectedReplica } from './misdirected-replica.ts'
 import { mixedDeployments } from './mixed-deployments.ts'
 import { nodesConfLost } from './nodes-conf-lost.ts'
 import { oldPrimaryAddress } from './old-primary-address.ts'
@@ -21,6 +22,7 @@ export const MEMBERSHIP_RULES: readonly Rule[] = [
   addressesChanged,
   oldPrimaryAddress,
   wrongPrimary,
+  misdirectedReplica,
   wrongAnnouncedAddress,
   wrongPeerAddress,
   loopbackAddress,

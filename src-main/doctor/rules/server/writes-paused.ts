@@ -66,9 +66,16 @@ function lacksSuccessor(server: ServerSnapshot, deployment: Deployment): boolean
   }
   return (
     info?.get('connected_slaves') === '0' ||
+    (server.earlier !== undefined && [server, server.earlier].every(waitsForUnlisted)) ||
     replicaFieldsOf(server).some((field) => countIn(info, field, 'lag') >= SILENT_S) ||
     replicasAt(deployment, address).some(({ failure }) => failure?.reason === 'timeout')
   )
+}
+
+/** All replicas that are connected have caught up, so the one that FAILOVER TO has named is not among them. */
+function waitsForUnlisted(sample: Sample): boolean {
+  const written = Number(sample.info?.get('master_repl_offset'))
+  return replicaFieldsOf(sample).every((field) => countIn(sample.info, field, 'offset') === written)
 }
 
 function replicaFieldsOf({ info }: Sample): string[] {

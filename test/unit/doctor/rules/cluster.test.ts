@@ -187,6 +187,14 @@ describe('the layout', () => {
     expect(plans(live(...servers))).toHaveLength(moveCount)
   })
 
+  it.each([
+    [' [7-<-<a>]', 'warning'],
+    ['', 'error'],
+  ])('rates an open slot whose target has the marks "%s" as %s', (marks, severity) => {
+    const ends = [node('a', { a: primary('0-5460 [7->-<b>]') }), node('b', { b: primary(`5461-10922${marks}`, 2) })]
+    expect(brief(live(...ends))).toEqual([`${severity} slots-open`])
+  })
+
   it('shows views that differ', () => {
     expect(live(node('a'), node('b'), node('f', { a: primary('0-5461'), b: primary('5462-10922') }))).toMatchObject([
       { rule: 'views-differ', value: 2 },

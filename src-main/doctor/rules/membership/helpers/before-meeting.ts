@@ -19,7 +19,8 @@ export function beforeMeeting({ shards }: Deployment): RemedyStep[] {
     ...undisputed.flatMap(keepUnseenCopies),
     ...beforeSync(links.filter((link) => lossAtSync(link) === 'unknown')).map(({ text }) => ({ text })),
     ...(undisputed.length < serving.length ? [{ text: membershipRuleMessages.compareKeysFirst }] : []),
-    ...undisputed.flatMap(takeOverIfNewer),
+    // One takeover can start a sync in another shard, so all saves come first.
+    ...undisputed.flatMap(takeOverIfNewer).sort((a, b) => Number(b.isBackup ?? false) - Number(a.isBackup ?? false)),
   ]
 }
 
