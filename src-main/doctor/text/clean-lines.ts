@@ -20,6 +20,8 @@ const BOLD = /(?<=^| )\*\*(?!\d{4,5}\*\*$)(\w[^*]{0,1000})\*\*(?= |$)/g
 const ODD_FLAG =
   /(?<=myself|master|slave|replica|fail\??)(?:, ?|，)(?:\*\*)?(master|slave|fail\??|noaddr|nofailover)(?:\*\*)?(?=[ ,，])/gi
 const NODE_IN_TABLE = /^[> |]{0,20}[0-9a-f]{40} {0,20}\|/
+/** As CI systems and container runtimes put it before each line. */
+const TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:.]{8,20}(?:Z|[+-][\d:]{4,5})(?: std(?:out|err) F)?(?: |$)/
 const NUMBERING = /^(?:\d{1,7}[)#~] ){1,8}/
 /** Longer strings than any in the replies that we read would overflow the stack of the regular expression. */
 const JSON_TOKEN = /("(?:[^"\\]|\\.){0,20000}")|(-?\d+)|[[\]{},: ]+|null/y
@@ -44,6 +46,7 @@ function withoutMarkup(line: string): string {
   const text = (NODE_IN_TABLE.test(line) ? line.replaceAll('|', ' ') : line)
     .replace(/&(?:gt|lt|quot|amp);/g, (entity) => ENTITIES[entity]!)
     .replace(/\^M\$?$/, '')
+    .replace(TIMESTAMP, '')
     .replace(BOLD, '$1')
     .replace(ODD_FLAG, (_, flag: string) => `,${asciiLower(flag)}`)
     .replace(/ {2,}/g, ' ')

@@ -35,7 +35,8 @@ export const repairMessages = defineMessages('repair', {
     `${names} say of the same ${count} slot(s) that they serve them. Whoever has most keys of a slot keeps it.`,
   keysStay:
     "None for the keys: they stay where they are, and those that are not at their slot's owner are moved to it next.",
-  stopsAtStrayDifference: 'A key that is at both with different values stops the repair; both are kept.',
+  stopsAtStrayDifference:
+    'A key that is at both with different values stops the repair; both are kept. If these are old copies, keys that clients have deleted since come back.',
   unreachableKeys: (slot: number, owner: string, strangers: string, count: number) =>
     `Slot ${slot} belongs to ${owner}, but ${strangers} ${count > 1 ? 'have' : 'has'} keys of it that no client can reach.`,
   ownerUnknown: (node: string, owner: string, count: number) =>

@@ -25,7 +25,8 @@ export const repairZh: Translations['repair'] = {
     `${node} 上有 ${hiddenCount} 个键属于不由它负责的槽，但无法得知是哪些槽。请使用有权执行 MULTI 和 EXEC 的用户来修复。`,
   contested: (names, count) => `${names} 都声称拥有同样的 ${count} 个槽。键最多的节点保留该槽。`,
   keysStay: '现有的键不受影响。',
-  stopsAtStrayDifference: '如果同一个键在两个节点上的值不同，修复会停止，两个值都会保留。',
+  stopsAtStrayDifference:
+    '如果同一个键在两个节点上的值不同，修复会停止，两个值都会保留。如果这些是旧副本，客户端此后删除的键会重新出现。',
   unreachableKeys: (slot, owner, strangers) => `槽 ${slot} 属于 ${owner}，但 ${strangers} 上有客户端无法访问的键。`,
   ownerUnknown: (node, owner, count) => `${node} 不知道 ${count} 个槽属于 ${owner}，会把客户端引向别处。`,
   onlyViewChanges: '没有风险：只更改节点所知道的信息。',

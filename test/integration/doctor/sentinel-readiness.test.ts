@@ -43,6 +43,8 @@ describe.each(KINDS)('whether sentinels of %s could fail over', { timeout: 180_0
   it('expects no promotion of a replica at which they may not subscribe', async () => {
     const { primary, replica, sentinels } = await startGroup(kind)
     await replica.call('acl', 'setuser', 'default', 'resetchannels')
+    // Redis 6.2 does not end the subscriptions by itself.
+    await replica.call('client', 'kill', 'type', 'pubsub')
     await found('sentinel-rights', sentinels)
     await until('an outage is predicted', async () => (await ifPrimaryFails(primary, sentinels)).outage === 'total')
     await replica.call('acl', 'setuser', 'default', '&__sentinel__:hello')

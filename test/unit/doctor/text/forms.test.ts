@@ -18,6 +18,7 @@ const FORMS: Record<string, (text: string) => string | Buffer> = {
   'with no-break spaces': (text) => text.replaceAll(' ', '\u00a0 '),
   'in color': (text) => text.replace(/master|ok/g, '\x1b[01;31m\x1b[K$&\x1b[m'),
   'with CR as an editor shows it': (text) => text.replace(/\r?\n/g, '^M\n'),
+  'with timestamps': (text) => text.replace(/.+/g, '2026-01-02T06:00:00.123Z $&'),
   'with CR': (text) => text.replaceAll('\n', '\r'),
   'with BOM and CRLF': (text) => `\ufeff${text.replaceAll('\n', '\r\n')}`,
   'in UTF-16LE': (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
