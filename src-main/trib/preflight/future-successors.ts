@@ -14,7 +14,8 @@ import { successorFaults } from './replica-sync.ts'
 import { lackOfRoomAfterSync } from './successor.ts'
 import { lackOfDisk } from './takes-writes.ts'
 
-const STALL_MS = 3000
+/** On Redis 6.2, a former primary stays paused for up to 10 s after a planned failover. */
+const STALL_MS = 11_000
 const POLL_MS = 100
 
 /**

@@ -50,9 +50,8 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       await applyRemedy(found[0][0])
       await expectSpread(nodes)
       expect(own(await diagnoseLive([nodes[0].address], QUICK))).toEqual([])
-      expect((await run(`spread localhost:${nodes[0].port}`)).lines.at(-1)).toMatch(
-        /^\[OK\] .* any one of the 3 hosts fails/,
-      )
+      const again = await run(`spread localhost:${nodes[0].port}`)
+      expect(again.lines.at(-1), again.problems.join()).toMatch(/^\[OK\] .* any one of the 3 hosts fails/)
       const survivors = await crash(nodes, ({ host }) => host === '127.0.0.2')
       await expect.poll(() => servedKeys(survivors), { timeout: 60_000, interval: 500 }).toEqual(KEYS)
     })

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { planBelief, planRivalClaims, planStray } from '../../../../../src-main/trib/plan/fix/contested-slots.ts'
 import { factsOf, inWords } from './slot-words.ts'
 
-const BOTH_KEPT = 'A key that is at both with different values stops the repair; both are kept.'
+const BOTH_KEPT =
+  'A key that is at both with different values stops the repair; both are kept. If these are old copies, keys that clients have deleted since come back.'
 
 describe('slots that several primaries claim', () => {
   it('stay with the one that has most keys, once all others have dropped their claims', () => {
