@@ -8,7 +8,9 @@ import { keyLook } from './key-look.ts'
 import { listedKeys } from './key-scan.ts'
 import { repairMessages } from './messages/repair.ts'
 import { valueTexts } from './mover/value-texts.ts'
+import { settingOf } from './node-settings.ts'
 import { hasKeyPatterns } from './preflight/key-rights.ts'
+import { roomAt } from './preflight/room.ts'
 import { readPortions } from './read-portions.ts'
 import { refuseStopped, TribRefusal } from './refusal.ts'
 import { whatIsThere } from './safe-deletion.ts'
@@ -23,6 +25,7 @@ export type Pair = readonly [replica: TribNode, primary: TribNode]
  * @throws TribRefusal if something cannot be read; ConnectFailure
  */
 export async function replicaDifference(pair: Pair, signal: AbortSignal | undefined): Promise<Message | undefined> {
+  for (const node of pair) await refuseEvicting(node)
   const [own, theirs] = await librariesOfBoth(pair)
   const [library] = [...notIn(own, theirs), ...notIn(theirs, own)]
   if (library !== undefined) return repairMessages.libraryDiffers(keyText(library))
@@ -43,6 +46,17 @@ export async function replicaDifference(pair: Pair, signal: AbortSignal | undefi
     )
   }
   return undefined
+}
+
+/** Replies count as memory, so one large value can make such a node evict other keys. @throws ConnectFailure */
+export async function evictsForReplies(node: TribNode): Promise<boolean> {
+  if ((await roomAt(node))?.evicts !== true) return false
+  return (await node.view()).myself.role !== 'replica' || (await settingOf(node, 'replica-ignore-maxmemory')) === 'no'
+}
+
+/** @throws TribRefusal, ConnectFailure */
+export async function refuseEvicting(node: TribNode): Promise<void> {
+  if (await evictsForReplies(node)) throw new TribRefusal('TARGET_REFUSES', [repairMessages.readsMayEvict(node.name)])
 }
 
 /** @throws TribRefusal, ConnectFailure */

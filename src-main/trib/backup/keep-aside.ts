@@ -11,6 +11,9 @@ import {
 import { join } from 'node:path'
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
+import { backupMessages } from '../messages/backup.ts'
+import { TribRefusal } from '../refusal.ts'
+import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
 import { keyFileName, LIBRARY_FILE } from './backup-folder.ts'
 import { readKeys } from './key-reader.ts'
@@ -22,8 +25,15 @@ import { storedLine } from './stored-key.ts'
  * @returns the keys that are on disk now; the others had expired
  * @throws TribRefusal, ConnectFailure
  */
-export async function keepAside(node: TribNode, keys: readonly Bytes[], folder: string): Promise<Bytes[]> {
-  const { stored } = await readKeys(node, keys, new Set(keys.map(keySlot)))
+export async function keepAside(
+  node: TribNode,
+  keys: readonly Bytes[],
+  folder: string,
+  ifRedirected: 'skip' | 'refuse' = 'skip',
+): Promise<Bytes[]> {
+  const { stored, elsewhere } = await readKeys(node, keys, new Set(keys.map(keySlot)))
+  if (ifRedirected === 'refuse' && elsewhere.length > 0)
+    throw new TribRefusal('COMMAND_FAILED', [backupMessages.keyNotReturned(node.name, keyText(elsewhere[0]!), 'MOVED')])
   if (stored.length === 0) return []
   mkdirSync(folder, { recursive: true, mode: 0o700 })
   const fd = openSync(join(folder, keyFileName('aside', node.database)), 'a', 0o600)

@@ -4,6 +4,8 @@ import { lookAtKeys, type SampledKey } from '../key-sample.ts'
 import { LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import type { TribNode } from '../trib-node.ts'
 
+/** Redis 6.2 closes the connection at a million arguments. */
+const FIELDS_PER_COMMAND = 10_000
 /** The two nodes are asked at different moments, and MIGRATE sends a time that is older when it arrives. */
 export const EXPIRY_SLACK_MS = 2000
 
@@ -29,11 +31,14 @@ export async function haveSameFieldExpiries(node: TribNode, other: TribNode, key
   const listed = await node.send(['HKEYS', key], LONG_TIMEOUT_MS)
   if (isNoPermission(listed)) return (replyBytes(await node.send(['TYPE', key])) ?? 'hash') !== 'hash'
   const fields = replyItems(listed)?.map((field) => replyBytes(field) ?? '') ?? []
-  if (fields.length === 0) return true
+  for (let at = 0; at < fields.length; at += FIELDS_PER_COMMAND)
+    if (!(await expireAlike([node, other], key, fields.slice(at, at + FIELDS_PER_COMMAND)))) return false
+  return true
+}
+
+async function expireAlike(nodes: readonly TribNode[], key: Bytes, fields: readonly Bytes[]): Promise<boolean> {
   const replies = await Promise.all(
-    [node, other].map((one) =>
-      one.send(['HPEXPIRETIME', key, 'FIELDS', String(fields.length), ...fields], LONG_TIMEOUT_MS),
-    ),
+    nodes.map((one) => one.send(['HPEXPIRETIME', key, 'FIELDS', String(fields.length), ...fields], LONG_TIMEOUT_MS)),
   )
   if (replies.some(isNoPermission)) return false
   // A server that lacks the command has no such expiries.

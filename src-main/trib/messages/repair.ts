@@ -169,6 +169,10 @@ export const repairMessages = defineMessages('repair', {
     `What ${replica} would drop in its sync could not be saved: ${reason}`,
   saveByHand:
     'The nodes were not joined. Copy each node’s data directory, then SAVE each that has keys or functions and copy the new file too. Then run trib fix with --skip-backup.',
+  savingAll: (replica: string, primary: string) =>
+    `Saving all keys of ${replica}, since a comparison could make ${primary} evict keys...`,
+  readsMayEvict: (node: string) =>
+    `Reading values could make ${node} evict keys. To allow it, set its maxmemory-policy to noeviction until fix has ended.`,
   comparing: (replica: string, primary: string) => `Comparing all keys of ${replica} and ${primary}...`,
   copiesEqual: (replica: string, primary: string) =>
     `${replica} and ${primary} have the same keys, values and functions.`,

@@ -1,13 +1,20 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { keepAside, keepLibrariesAside, unusedFolder } from '../backup/keep-aside.ts'
-import { readKeys } from '../backup/key-reader.ts'
 import { notIn } from '../function-libraries.ts'
 import { listedKeys } from '../key-scan.ts'
 import { repairMessages } from '../messages/repair.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import type { Sync } from '../preflight/rejoin-copies.ts'
 import { refuseStopped, TribRefusal } from '../refusal.ts'
-import { differentKeys, librariesOfBoth, portionsForBoth, readableDatabases, type Pair } from '../replica-difference.ts'
+import {
+  differentKeys,
+  evictsForReplies,
+  librariesOfBoth,
+  portionsForBoth,
+  readableDatabases,
+  refuseEvicting,
+  type Pair,
+} from '../replica-difference.ts'
 
 /**
  * Offsets can be wrong about what a copy holds. So whatever they say, the keys and functions that a sync would replace are saved first.
@@ -23,9 +30,16 @@ export async function saveDroppedData(
   const [own, theirs] = [replica.node.name, primary.node.name]
   const folder = unusedFolder(`${asideFolder!}-dropped-${replica.myself.nodeId.slice(0, 8)}`)
   const pair: Pair = [replica.node, primary.node]
-  onEvent({ kind: 'step', text: repairMessages.comparing(own, theirs) })
+  const savesAll = await evictsForReplies(primary.node)
+  onEvent({ kind: 'step', text: (savesAll ? repairMessages.savingAll : repairMessages.comparing)(own, theirs) })
   try {
-    const count = (await saveKeys(pair, folder, signal)) + (await saveLibraries(pair, folder))
+    await refuseEvicting(replica.node)
+    let count = await saveLibraries(pair, folder)
+    for await (const selected of readableDatabases(pair))
+      for await (const keys of savesAll ? listedKeys(selected[0]) : keysThatMayDiffer(selected)) {
+        refuseStopped(signal)
+        count += (await keepAside(selected[0], keys, folder, 'refuse')).length
+      }
     if (count === 0) onEvent({ kind: 'ok', text: repairMessages.nothingDropped(own, theirs) })
     else onEvent({ kind: 'warning', text: repairMessages.droppedSaved(own, theirs, count, folder) })
   } catch (error) {
@@ -36,15 +50,9 @@ export async function saveDroppedData(
   }
 }
 
-async function saveKeys(pair: Pair, folder: string, signal: AbortSignal | undefined): Promise<number> {
-  let count = 0
-  for await (const selected of readableDatabases(pair))
-    for await (const keys of listedKeys(selected[0]))
-      for await (const some of portionsForBoth(selected, keys)) {
-        refuseStopped(signal)
-        count += (await keepAside(selected[0], await differentOrUnknown(selected, some), folder)).length
-      }
-  return count
+async function* keysThatMayDiffer(pair: Pair): AsyncGenerator<readonly Bytes[]> {
+  for await (const keys of listedKeys(pair[0]))
+    for await (const some of portionsForBoth(pair, keys)) yield await differentOrUnknown(pair, some)
 }
 
 /** A primary redirects for keys that it has moved. Only the replica has to return them. */
@@ -53,7 +61,6 @@ async function differentOrUnknown(pair: Pair, keys: readonly Bytes[]): Promise<r
     return await differentKeys(pair, keys)
   } catch (error) {
     if (!(error instanceof TribRefusal) || error.code !== 'COMMAND_FAILED') throw error
-    if ((await readKeys(pair[0], keys, new Set())).elsewhere.length > 0) throw error
     return keys
   }
 }

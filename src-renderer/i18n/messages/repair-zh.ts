@@ -129,6 +129,9 @@ export const repairZh: Translations['repair'] = {
   droppedNotSaved: (replica, reason) => `无法保存 ${replica} 在同步时将丢弃的数据：${reason}`,
   saveByHand:
     '节点未重新加入。请先复制每个节点的数据目录，再对有键或函数的节点执行 SAVE 并复制新文件，然后带 --skip-backup 运行 trib fix。',
+  savingAll: (replica, primary) => `比较可能导致 ${primary} 淘汰键，因此正在保存 ${replica} 的所有键…`,
+  readsMayEvict: (node) =>
+    `读取值可能导致 ${node} 淘汰键。如需读取，请在 fix 结束之前把它的 maxmemory-policy 设为 noeviction。`,
   comparing: (replica, primary) => `正在比较 ${replica} 和 ${primary} 的所有键…`,
   copiesEqual: (replica, primary) => `${replica} 和 ${primary} 的键、值和函数都相同。`,
   keyDiffers: (key, database, replica, own, primary, theirs) =>

@@ -124,6 +124,19 @@ describePods((story, kind) => {
       ])
     })
 
+  story('fix reads no value at a primary that may evict', async (pods, cluster) => {
+    await turnOnAof(pods)
+    await moveAll(pods, cluster)
+    await pods[2].call('CONFIG', 'SET', 'maxmemory', '50mb')
+    await pods[2].call('CONFIG', 'SET', 'maxmemory-policy', 'allkeys-lru')
+    expect(await fix(pods)).toEqual({ code: 1, text: expect.stringContaining('evict keys') })
+    expect(await fix(pods, '--accept-data-loss')).toEqual({
+      code: 0,
+      text: expect.stringContaining(': 5. They are saved'),
+    })
+    expect(await pods[2].call('INFO', 'commandstats')).not.toMatch(/dump|hgetall/)
+  })
+
   story('fix takes no copies for equal that it may not read', async (pods, cluster) => {
     await turnOnAof(pods)
     await moveAll(pods, cluster)

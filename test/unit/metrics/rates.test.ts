@@ -127,7 +127,9 @@ describe('alerts', () => {
   }
 
   it('are not raised for a node that is well, or has no limits', () => {
-    expect(found({ maxmemory: 0, maxclients: 100, rdb_last_bgsave_status: 'ok' }, 1000)).toEqual([])
+    expect(
+      found({ maxmemory: 0, maxclients: 100, rdb_last_bgsave_status: 'ok', slave_repl_offset: 500 }, 1000),
+    ).toEqual([])
     expect(found({ maxmemory: 500, mem_not_counted_for_evict: 100 })).toEqual([])
   })
 
