@@ -18,7 +18,10 @@ export function afterLoading<S extends Step>(spec: StepSpec<S>): StepSpec<S> {
   }
 }
 
-export async function retryWhileLoading<T>(context: OperationContext, act: () => Promise<T>): Promise<T> {
+export async function retryWhileLoading<T>(
+  context: Pick<OperationContext, 'onEvent' | 'signal'>,
+  act: () => Promise<T>,
+): Promise<T> {
   let result: T | undefined
   await waitFor(
     context,

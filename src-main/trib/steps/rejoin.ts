@@ -12,6 +12,7 @@ import type { RejoinStep } from '../plan/step.ts'
 import { refuseLossyRejoin, syncsWithData } from '../preflight/rejoin.ts'
 import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import type { TribNode } from '../trib-node.ts'
+import { retryWhileLoading } from './after-loading.ts'
 import { refuseReadsAgain, refuseUnequalCopies, withReadsAllowed } from './compare-copies.ts'
 import { allowElections, barElections, isBarred, primaryAmong, suspectedPrimary, watchFailovers } from './elections.ts'
 import { saveDroppedData } from './save-dropped-data.ts'
@@ -40,13 +41,13 @@ export const rejoin: StepSpec<RejoinStep> = {
     const electable = await context.nodes.all(electableIds)
     try {
       await barElections(electable)
-      await joinMembers(members, nodeIds, context)
-      await allowElections(electable)
+      await retryWhileLoading(context, () => joinMembers(members, nodeIds, context))
+      await retryWhileLoading(context, () => allowElections(electable))
     } catch (error) {
       if (electable.length > 0) context.onEvent({ kind: 'warning', text: stepMessages.electionsStayBarred })
       throw error
     }
-    await checkFailovers()
+    await retryWhileLoading(context, checkFailovers)
   },
   // The old addresses lead nowhere, so the new ones stay.
   async undo({ electableIds = [], comparedIds = [] }, context) {

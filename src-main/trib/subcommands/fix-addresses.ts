@@ -10,7 +10,9 @@ import { endRejoin, openRejoins } from '../operation/open-rejoins.ts'
 import { refuseLoading } from '../preflight/rejoin-copies.ts'
 import { refuseLossyRejoin, syncsWithData, type Risk } from '../preflight/rejoin.ts'
 import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
+import { fullNodeWarning } from '../preflight/room.ts'
 import { TribRefusal } from '../refusal.ts'
+import { retryWhileLoading } from '../steps/after-loading.ts'
 import { idsRefusingReads } from '../steps/compare-copies.ts'
 import { electableIds, primaryAmong } from '../steps/elections.ts'
 import { primaryAtOldAddress, rejoinCommand } from '../steps/rejoin.ts'
@@ -80,6 +82,7 @@ export function rejoinMovedNodes(request: RejoinRequest): Promise<Rejoined> {
     const loaded = [...new Map([...members, ...moved].map((one) => [one.myself.nodeId, one])).values()]
     const risks = await refuseLossyRejoin(loaded, request.acceptsLoss ? 'all' : [])
     for (const risk of risks) request.onEvent({ kind: 'warning', text: warningOf(risk) })
+    for (const text of await fullPrimaryWarnings(loaded)) request.onEvent({ kind: 'warning', text })
     const saved = request.skipsBackup ? [] : await syncsWithData(loaded, risks)
     if (saved.length > 0) request.onEvent({ kind: 'warning', text: repairMessages.willSaveDropped })
     const comparedIds = [
@@ -117,7 +120,8 @@ export function rejoinMovedNodes(request: RejoinRequest): Promise<Rejoined> {
     for (const nodeId of open.flatMap(({ unfoundIds }) => unfoundIds))
       request.onEvent({ kind: 'warning', text: repairMessages.mayStayBarred(nodeId) })
     request.onEvent({ kind: 'ok', text: 'These nodes are reached at their new addresses.' })
-    return { outcome, advice, unlinked: await unlinkedReplicas(loaded, request) }
+    const waiting = { onEvent: request.onEvent, signal: request.signal }
+    return { outcome, advice, unlinked: await retryWhileLoading(waiting, () => unlinkedReplicas(loaded, request)) }
   })
 }
 
@@ -146,6 +150,11 @@ async function unlinkedReplicas(members: readonly FoundNode[], { onEvent, signal
     }
   })
   return (await Promise.all(failures)).flat()
+}
+
+async function fullPrimaryWarnings(members: readonly FoundNode[]): Promise<Message[]> {
+  const primaries = members.filter(({ myself }) => myself.role === 'primary')
+  return (await Promise.all(primaries.map(({ node }) => fullNodeWarning(node)))).filter((text) => text !== undefined)
 }
 
 function warningOf({ text, comparable }: Risk): Message {

@@ -137,6 +137,22 @@ describePods((story, kind) => {
     expect(await pods[2].call('INFO', 'commandstats')).not.toMatch(/dump|hgetall/)
   })
 
+  story('fix waits for a replica that loads the sync which it has started', async (pods, cluster) => {
+    await turnOnAof(pods)
+    await write(
+      pods,
+      'EVAL',
+      "for i = 1, 200 do redis.call('SET', KEYS[1] .. i, string.rep('x', 100000)) end",
+      '1',
+      '{a}k',
+    )
+    await moveAll(pods, cluster)
+    await pods[2].call('CONFIG', 'SET', 'rdbcompression', 'no')
+    await pods[2].call('CONFIG', 'SET', 'repl-diskless-sync-delay', '0')
+    await pods[3].call('CONFIG', 'SET', 'key-load-delay', '40000')
+    expect(await fix(pods)).toEqual({ code: 0, text: expect.stringContaining('reached at their new addresses') })
+  })
+
   story('fix takes no copies for equal that it may not read', async (pods, cluster) => {
     await turnOnAof(pods)
     await moveAll(pods, cluster)
