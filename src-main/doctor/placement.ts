@@ -48,6 +48,7 @@ export function placementOf(deployment: Deployment): Placement {
         hasData: !emptied.has(member) && (linkDownSeconds(member) !== Infinity || (keyCountOf(member) ?? 0) > 0),
         canTakeOver: deployment.kind === 'cluster' ? standsForElection(member) : suitsSentinels(member, deployment),
         ...(forgotten.has(member) && { canTakeOver: false }),
+        ...(isUnlistedByPrimary(member, deployment) && { canTakeOver: false }),
         ...(foreign.has(member) && { hasData: false, canTakeOver: false }),
         ...member,
         ...locate({ ...member, ip: listedIp(member) }, member.server),
@@ -158,6 +159,11 @@ function standsForElection(member: Member): boolean {
   const timeoutSeconds = (numberAt(config, 'cluster-node-timeout') ?? 15_000) / 1000
   const pingSeconds = numberAt(config, 'repl-ping-replica-period') ?? 10
   return factor === 0 || linkDownSeconds(member) <= pingSeconds + timeoutSeconds * factor
+}
+
+/** A replica that could not be asked has no link if its primary counts none. */
+function isUnlistedByPrimary({ server, isDown, primaryId = '' }: Member, { members }: Deployment): boolean {
+  return !isDown && !server?.info && members.get(primaryId)?.server?.info?.get('connected_slaves') === '0'
 }
 
 /** The conditions of sentinelSelectSlave. */

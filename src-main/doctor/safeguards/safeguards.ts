@@ -21,6 +21,7 @@ import {
   failoverCautions,
   keepingLastWrites,
 } from './last-writes.ts'
+import { beforeLinkingOpenReplicas } from './open-replicas.ts'
 import { cannotSave, maySyncSoon, pauseSync, resumeSync } from './pause-sync.ts'
 import { Copies } from './possible-loss.ts'
 import {
@@ -219,6 +220,7 @@ export class Safeguards {
     const promotes = changes.length > 0 && successors.length > 0
     const displaced = chosen.flatMap((member) => copies.displacedBy(member, shard))
     return [
+      ...(maySync ? beforeLinkingOpenReplicas(shard) : []),
       ...barWorseReplicas(copies.lossAtPromotion(shard, elected), kind),
       ...(promotes && !atPromotion.dropped.some(({ isDown }) => isDown) ? keepStoppedFiles(shard) : []),
       ...(promotes ? successors.flatMap((member) => makeRoom(member, shard)) : []),

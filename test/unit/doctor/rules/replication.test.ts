@@ -430,3 +430,12 @@ it.each([
   )
   expect(findings[0].remedy.some(({ isHeld }) => isHeld)).toBe(true)
 })
+
+it.each([
+  ['on nopass ~* +@all', true],
+  ['on ~* +@all', false],
+])('before it gives masterauth to a replica whose default user is "%s", has it closed: %s', (rules, isClosedFirst) => {
+  const replica = { info: DOWN, config: { masterauth: '' }, users: { default: rules } }
+  const [{ rule, remedy }] = check({ users: { default: 'on ~* +@all' } }, replica)
+  expect([rule, remedy.some(({ isHeld }) => isHeld)]).toEqual(['replica-auth', isClosedFirst])
+})
