@@ -145,6 +145,10 @@ export const replicationRuleMessages = defineMessages('replicationRule', {
   loadFromDisk:
     'Let syncs go through the disk, which needs room for a second RDB file. Then BGSAVE any node that has synced since its backup.',
   noPersistence: 'appendonly is off, and there are no save points.',
+  aofNotReady: (node: string) => `The append-only file of ${node} may not hold its keys yet.`,
+  aofNeedsRewrite: 'If appendonly was turned on while the server ran, the file is usable only after its first rewrite.',
+  waitForRewrite:
+    'Before any restart, wait until INFO persistence shows aof_rewrite_in_progress:0, aof_rewrite_scheduled:0 and aof_last_bgrewrite_status:ok.',
   turnOnAof:
     'If the keys matter, turn on the append-only file while the servers run, one at a time. Each forks, and needs room on a disk that outlasts a restart.',
   restartAfterFailover:

@@ -3,6 +3,7 @@ import type { DeploymentKind, Shard } from '../deployment.ts'
 import type { RemedyStep } from '../finding.ts'
 import type { Member } from '../member.ts'
 import { doctorMessages } from '../messages/doctor.ts'
+import { replicationRuleMessages } from '../messages/replication.ts'
 import { hasRestartedEmpty, hasWritesOf } from '../rules/cluster/helpers/members.ts'
 import { toldBy } from '../rules/replication/helpers/links.ts'
 import { neededMaxmemory } from '../rules/replication/replica-would-refuse-writes.ts'
@@ -54,6 +55,8 @@ export function barWorseReplicas({ kept, dropped }: PossibleLoss, kind: Deployme
 /** The doctor sees no files. Those of a stopped node may be the only copy, and a running node's snapshot can be better than its memory. */
 export function keepingFiles(step: RemedyStep): RemedyStep {
   if (step.startsServer) return { ...step, text: joinMessages([doctorMessages.copyBeforeStart, step.text]) }
+  if (step.commands?.some(({ args }) => args.join(' ') === 'CONFIG SET appendonly yes'))
+    return { ...step, text: joinMessages([step.text, replicationRuleMessages.waitForRewrite]) }
   if (savedBy(step).length === 0) return step
   return { ...step, text: joinMessages([step.text, doctorMessages.copyBeforeSave]) }
 }

@@ -249,7 +249,8 @@ export class Safeguards {
 
   /** A rule's own save at a node at fault only tests its repair of the disk. */
   #securedBy(step: RemedyStep, { nodes, remedy }: Problem): Member[] {
-    const isTest = (node: string): boolean => nodes.includes(node) && remedy.includes(step) && !step.needsDecision
+    const isTest = (node: string): boolean =>
+      nodes.includes(node) && remedy.includes(step) && !step.needsDecision && !step.isBackup
     return this.#membersAt(savedBy(step).filter((node) => !isTest(node)))
   }
 

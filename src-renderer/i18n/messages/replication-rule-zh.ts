@@ -121,6 +121,10 @@ export const replicationRuleZh: Translations['replicationRule'] = {
   syncNotSavedCause: '开启 repl-diskless-load 后，同步不会写入 RDB 文件，对保存点而言最多只算一次变更。',
   loadFromDisk: '让同步经过磁盘，这需要能再容纳一个 RDB 文件的空间。然后对备份之后同步过的节点执行 BGSAVE。',
   noPersistence: 'appendonly 已关闭，也没有保存点。',
+  aofNotReady: (node) => `${node} 的 AOF 文件可能还不包含它的键。`,
+  aofNeedsRewrite: '如果 appendonly 是在服务器运行期间开启的，该文件要在首次重写完成后才可用。',
+  waitForRewrite:
+    '重启之前，请等到 INFO persistence 显示 aof_rewrite_in_progress:0、aof_rewrite_scheduled:0 和 aof_last_bgrewrite_status:ok。',
   turnOnAof: '如果这些键很重要，请在服务器运行时逐个开启 AOF。每个节点都会 fork，并需要重启后仍保留的磁盘空间。',
   restartAfterFailover: '如果没有磁盘，请关闭自动重启，等副本接替之后再启动故障的主节点。',
   settingsDiffer: (nodes, names) => `${nodes} 的设置与主节点不同：${names}。`,

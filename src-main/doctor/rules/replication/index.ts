@@ -1,4 +1,5 @@
 import type { Rule } from '../../rule.ts'
+import { aofNotReady } from './aof-not-ready.ts'
 import { fullSyncLoop } from './full-sync-loop.ts'
 import { functionsDiffer } from './functions-differ.ts'
 import { incompatibleVersions } from './incompatible-versions.ts'
@@ -51,6 +52,7 @@ export const REPLICATION_RULES: readonly Rule[] = [
   replicationSplit,
   replicationTls,
   restartsEmpty,
+  aofNotReady,
   settingsDiffer,
   shardUsersDiffer,
   shortReplTimeout,

@@ -30,6 +30,13 @@ function check(primary: Parts | undefined, replica: Parts) {
 describe('a primary and its replica', () => {
   it.each<[string, string, Parts | undefined, Parts]>([
     ['in step', '', {}, {}],
+    [
+      'before the first rewrite',
+      'warning aof-not-ready',
+      { info: { aof_base_size: 0, aof_rewrite_in_progress: 1 } },
+      {},
+    ],
+    ['in a later rewrite', '', { info: { aof_base_size: 90, aof_rewrite_in_progress: 1 } }, {}],
     ['without a link', 'error replica-link-down', {}, { info: DOWN }],
     ['that have just swapped roles', 'info replica-link-down', {}, { info: DOWN, ...earlier(PRIMARY) }],
     ['in one of a few syncs', 'info replica-link-down', { info: { ...SENDING, sync_full: 9 } }, { info: DOWN }],
