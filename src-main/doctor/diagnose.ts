@@ -6,6 +6,7 @@ import { doctorMessages } from './messages/doctor.ts'
 import type { Rule } from './rule.ts'
 import { RULES } from './rules/index.ts'
 import { FileHazards } from './safeguards/file-hazards.ts'
+import { afterOtherFaults } from './safeguards/layout-changes.ts'
 import { Safeguards } from './safeguards/safeguards.ts'
 import { mayChangeCopies } from './safeguards/step-effects.ts'
 import { commentOutUnfilled, shellLines, workingAddress, type ShellLogin } from './shell-lines.ts'
@@ -26,7 +27,7 @@ export function diagnose(snapshot: Snapshot, rules: readonly Rule[] = RULES, log
   const conflict = found.find(({ rule }) => rule.holdsOtherRemedies)?.rule
   const findings = found.map(({ rule, problem }): Finding => {
     const steps = afterConflict(
-      safeguards.remedyOf(problem, rule),
+      afterOtherFaults(safeguards.remedyOf(problem, rule), rule, found),
       problem,
       rule.holdsOtherRemedies ? undefined : conflict,
     )

@@ -15,6 +15,8 @@ export const doctorMessages = defineMessages('doctor', {
   saveLater: (nodes: string) =>
     `Leave out the save at ${nodes} until the disk is repaired: one that fails blocks writes.`,
   waitForChange: 'A change of the cluster is under way, and may be the cause. Run the doctor again when it has ended.',
+  otherFaultsFirst: (rules: string) =>
+    `Deal with ${rules} first, and run the doctor again. The next step starts syncs or failovers, which can lose data beside another fault.`,
   conflictFirst: (rule: string) =>
     `Deal with the finding ${rule} first, and run the doctor again. Until then it is not known which server has which data, so the next steps can keep the wrong copy.`,
   lacksLaterWrites: 'Before a running primary is replaced by force, stop its writes and back it up again.',

@@ -182,6 +182,8 @@ export const preflightMessages = defineMessages('preflight', {
     `      After this move ${primary} would depend on ${replica}, so repair that replica first.`,
   appliesNothing: (replica: string) =>
     `${replica} applies no writes of its primary. If it is under CLIENT PAUSE, end that with CLIENT UNPAUSE.`,
+  sharesFile: (replica: string, other: string) =>
+    `${replica} has the same RDB file as ${other}, and would overwrite it with another shard's keys. First give each a directory of its own, as slotscope doctor describes.`,
   shardTooLarge: (replica: string, limit: string, primary: string, size: string) =>
     `Replica ${replica} has a maxmemory of ${limit}, too little to take over from ${primary}, which uses ${size}.`,
   makeRoom: 'Raise maxmemory, free some memory, or send it fewer keys.',

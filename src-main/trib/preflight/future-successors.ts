@@ -11,6 +11,7 @@ import { readReplicaLink } from '../replica-link.ts'
 import type { TribNode } from '../trib-node.ts'
 import { earlierEviction } from './eviction-settings.ts'
 import { successorFaults } from './replica-sync.ts'
+import { sharingFileWith } from './shared-files.ts'
 import { lackOfRoomAfterSync } from './successor.ts'
 import { lackOfDisk } from './takes-writes.ts'
 
@@ -30,21 +31,19 @@ export async function refuseUnfitSuccessors(
 ): Promise<void> {
   if (kind !== 'spread' && kind !== 'replicate') return
   const [before, after] = [shardsAfter([], members), shardsAfter(steps, members)]
-  for (const {
-    node,
-    myself: { nodeId },
-  } of members) {
+  for (const member of members) {
+    const { nodeId } = member.myself
     const primary = after.get(nodeId)
-    if (primary === undefined || primary === node) continue
+    if (primary === undefined || primary === member.node) continue
     const isNew = primary !== before.get(nodeId)
     const takesOver = steps.some((step) => step.do === 'failover' && step.nodeId === nodeId)
-    if (takesOver && (await lackOfDisk(primary)))
-      throw new TribRefusal('NOT_SYNCED', [tribMessages.demotedCannotSave(primary.name)])
-    if (isNew || takesOver) await refusePaused(node)
-    const refusal = isNew ? await lackOfRoomAfterSync(node, primary, allowsEviction) : undefined
-    if (refusal !== undefined) throw refusal
-    const eviction = !allowsEviction && (isNew || takesOver) && (await earlierEviction(node, primary))
-    if (eviction) throw eviction
+    if (isNew || takesOver) await refuseUnfitFor(member.node, primary, { isNew, takesOver, allowsEviction })
+    // A file that holds several shards already is no reason to refuse a move that the user has chosen.
+    const atStake = members.filter(
+      ({ myself }) => kind === 'spread' || before.get(myself.nodeId) === before.get(nodeId),
+    )
+    const [other] = isNew ? await sharingFileWith(member, atStake) : []
+    if (other) throw notSynced(preflightMessages.sharesFile(member.node.name, other.node.name))
   }
   const donors = [...before].flatMap(([nodeId, primary]) => (primary && primary !== after.get(nodeId) ? [primary] : []))
   for (const primary of new Set(donors)) {
@@ -54,6 +53,20 @@ export async function refuseUnfitSuccessors(
     )
     await refuseUnfitRest(staying, primary, allowsEviction)
   }
+}
+
+async function refuseUnfitFor(
+  node: TribNode,
+  primary: TribNode,
+  { isNew, takesOver, allowsEviction }: Record<'isNew' | 'takesOver' | 'allowsEviction', boolean>,
+): Promise<void> {
+  if (takesOver && (await lackOfDisk(primary)))
+    throw new TribRefusal('NOT_SYNCED', [tribMessages.demotedCannotSave(primary.name)])
+  await refusePaused(node)
+  const lack = isNew && (await lackOfRoomAfterSync(node, primary, allowsEviction))
+  if (lack) throw lack
+  const eviction = !allowsEviction && (await earlierEviction(node, primary))
+  if (eviction) throw eviction
 }
 
 /** For each member, the primary that now has the keys which it will have after these steps. */

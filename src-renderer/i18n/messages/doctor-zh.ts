@@ -14,6 +14,8 @@ export const doctorZh: Translations['doctor'] = {
     `在排除原因之前，不要在 ${rule} 所列的节点上保存。可以在该分片的其他节点上保存，或在窗口中导出键。`,
   saveLater: (nodes) => `磁盘修复之前，请跳过 ${nodes} 上的保存：保存失败会阻止写入。`,
   waitForChange: '集群正在变更，这可能就是原因。请在变更结束后再次诊断。',
+  otherFaultsFirst: (rules) =>
+    `请先处理 ${rules}，然后再次诊断。下一步会触发同步或故障转移，在还有其他故障时可能丢失数据。`,
   conflictFirst: (rule) =>
     `请先处理诊断结果 ${rule}，然后重新诊断。在此之前无法确定哪台服务器持有哪些数据，后面的步骤可能保留错误的那一份。`,
   lacksLaterWrites: '强制取代仍在运行的主节点之前，请停止对它的写入并再次备份。',

@@ -70,7 +70,10 @@ async function startOn(host: string, port: number, kind: ServerKind, settings: o
     save: '',
     ...settings,
   }
-  const options = Object.entries(all).flatMap(([name, value]) => [`--${name}`, String(value)])
+  const options = Object.entries(all).flatMap(([name, value]) => [
+    `--${name}`,
+    String(value).replace('<port>', String(port)).replace('<host>', host),
+  ])
   const node = await startNode(kind, port, ['--bind', '127.0.0.1', host, ...options])
   onTestFinished(() => node.stop('SIGKILL'))
   return { ...node, host, address: `${host}:${port}` }

@@ -15,7 +15,7 @@ import { commandAt, configSet, KEEP_SETTINGS } from '../server/helpers/steps.ts'
 import { isUnlinked, type Link, linksOf, linkState, loggedLinks, replicasOf, toldBy } from './helpers/links.ts'
 import { type LoginFault, loginOutcome, loginUserOf, syncCommandsAt } from '../../../topology/replication/login.ts'
 import { beforeSync, emptiedPrimaries } from './helpers/only-copy.ts'
-import { rulesOf, userLine } from './helpers/users.ts'
+import { rulesOf, userLine, usersThatDiffer } from './helpers/users.ts'
 
 /** For a primary, both ends of the link are itself: after a failover it logs in at a node with the same users. */
 interface FailedLogin extends Link {
@@ -142,7 +142,10 @@ function grants(logins: readonly Link[]): NodeCommand[] {
     replica.config && primary.users ? loginUserOf(replica) : '<user>',
   )
   return [...byUser].flatMap(([user, links]) => {
-    const nodes = links.flatMap(({ replica, primary }) => (replica.users?.has(user) ? [primary, replica] : [primary]))
+    // Another definition at the replica may accept a password that was revoked.
+    const nodes = links.flatMap(({ replica, primary }) =>
+      replica.users?.has(user) && !usersThatDiffer(primary, replica).includes(user) ? [primary, replica] : [primary],
+    )
     // With PSYNC, a user without a password would let anyone copy the data.
     const guarded = nodes.filter((node) => !rulesOf(node, user).includes('nopass'))
     const rights = [...new Set(guarded.flatMap(syncCommandsAt)), 'ping'].map((command) => `+${command}`)

@@ -92,6 +92,15 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       expect(await problems(move)).toBe('')
     })
 
+    it('stays if it shares its RDB file with its primary', async () => {
+      const files = { dir: temporaryFolder(), dbfilename: '<host>.rdb', 'cluster-config-file': '<port>.conf' }
+      const [[{ address }, replica], [other]] = await placedCluster(kind, '22 33 44', files)
+      for (const line of [`spread ${address}`, `replicate ${address} ${await idOf(replica)} ${await idOf(other)}`])
+        expect(await problems(`${line} --yes`), line).toContain('has the same RDB file')
+      const steps = (await diagnoseLive([address])).flatMap(({ remedy }) => remedy)
+      expect(steps.filter(({ plan }) => plan)).toMatchObject([{ plan: { kind: 'spread' }, isHeld: true }])
+    })
+
     it('stays if it cannot save', async () => {
       const { nodes, address } = await unspread(kind)
       const setting = async (name: string) => ((await nodes[1].call('config', 'get', name)) as string[])[1]

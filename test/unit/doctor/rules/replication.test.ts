@@ -350,6 +350,15 @@ it.each([
   ).toBe(grant)
 })
 
+it('gives PSYNC to no password that only the replica accepts', () => {
+  const parts = { config: { masteruser: 'repl', masterauth: '<secret-1>' }, users: { repl: 'on -@all +ping' } }
+  const [{ remedy }] = check(
+    { ...parts, passwords: { repl: '<secret-1>' } },
+    { ...parts, info: DOWN, passwords: { repl: '<secret-2>' } },
+  )
+  expect(remedy.flatMap(({ commands = [] }) => commands).map(({ node }) => node)).toEqual(['p:1'])
+})
+
 it('gives PSYNC to no user that clients use too', () => {
   const parts = {
     config: { masteruser: 'app', masterauth: '<secret-1>' },

@@ -1,4 +1,5 @@
 import { machineOf } from '../../../../shared/places.ts'
+import { ownLine } from '../../../cluster-members.ts'
 import type { Deployment } from '../../../deployment.ts'
 import type { ServerSnapshot } from '../../../snapshot.ts'
 import { dataServers } from './servers.ts'
@@ -7,7 +8,8 @@ const PATH_SETTINGS = { RDB: ['dir', 'dbfilename'], AOF: ['dir', 'appenddirname'
 
 /** The groups of servers on one host that have the same path for this file, whether or not they write it yet. */
 export function sharingFile(deployment: Deployment, file: keyof typeof PATH_SETTINGS): ServerSnapshot[][] {
-  const hostOf = ({ address }: ServerSnapshot) => machineOf(undefined, { id: address, address })
+  const hostOf = (server: ServerSnapshot) =>
+    machineOf(undefined, { address: server.address, id: server.address, ip: server.hostIp ?? ownLine(server)?.ip })
   const pathOf = (server: ServerSnapshot): string =>
     JSON.stringify([hostOf(server), ...PATH_SETTINGS[file].map((name) => server.config?.get(name))])
   const located = dataServers(deployment).filter(
