@@ -114,6 +114,12 @@ export const sentinelRuleMessages = defineMessages('sentinelRule', {
     'Their user probably lacks INFO or the channel __sentinel__:hello. Since Redis 7.0, a user has no channels unless its rules name some.',
   grantMonitoring:
     'ACL LOG at these replicas names the user and what was refused. If only sentinels use that user, give it +info +subscribe +publish &__sentinel__:hello at every data node, also in the ACL file. Otherwise give the sentinels a user of their own, since whoever can publish there can reconfigure them.',
+  monitoredTwice: (primary: string, groups: string) => `${primary} is monitored under several names: ${groups}.`,
+  rivalFailovers:
+    'Nothing yet. If it fails, the groups can promote different replicas and keep demoting each other’s, which loses writes.',
+  groupsActAlone: 'Each name is a group of its own, with its own elections.',
+  keepOneGroup:
+    'Move all clients to one of these names. Then send SENTINEL REMOVE with each other name to every sentinel.',
   oldPasswordCause: 'Probably the password was changed on the servers, and not at the sentinels.',
   otherPassword: (sentinel: string, server: string) => `The auth-pass of ${sentinel} is no password of ${server}.`,
   replicasLate: (group: string, primary: string) =>

@@ -97,6 +97,10 @@ export const sentinelRuleZh: Translations['sentinelRule'] = {
     '哨兵所用的用户很可能缺少 INFO 或频道 __sentinel__:hello 的权限。从 Redis 7.0 起，规则中未指定频道的用户没有任何频道权限。',
   grantMonitoring:
     '这些副本的 ACL LOG 会列出用户和被拒绝的操作。如果只有哨兵使用该用户，请在每个数据节点（包括 ACL 文件）上授予它 +info +subscribe +publish &__sentinel__:hello。否则请为哨兵单独创建用户，因为能向该频道发布消息就能改变哨兵的配置。',
+  monitoredTwice: (primary, groups) => `${primary} 被以多个名称监控：${groups}。`,
+  rivalFailovers: '暂无影响。一旦它发生故障，各组可能提升不同的副本并反复互相降级，导致写入丢失。',
+  groupsActAlone: '每个名称都是独立的组，各自进行选举。',
+  keepOneGroup: '请让所有客户端改用其中一个名称，再向每个哨兵发送 SENTINEL REMOVE 删除其余名称。',
   oldPasswordCause: '很可能只在服务器上修改了密码，而没有在哨兵上修改。',
   otherPassword: (sentinel, server) => `${sentinel} 的 auth-pass 不是 ${server} 的密码。`,
   replicasLate: (group, primary) => `${group} 的故障转移已提升 ${primary}，但它的副本尚未跟随。`,

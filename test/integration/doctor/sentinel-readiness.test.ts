@@ -51,6 +51,17 @@ describe.each(KINDS)('whether sentinels of %s could fail over', { timeout: 180_0
     await untilGone('sentinel-rights', sentinels)
   })
 
+  it('doubts the failover of a primary that they monitor under two names', async () => {
+    const { primary, sentinels } = await startGroup(kind)
+    for (const { client } of sentinels) await client.call('sentinel', 'monitor', 'old', '127.0.0.1', primary.port, 2)
+    await found('duplicate-group', sentinels)
+    await until('the what-if names it', async () =>
+      english((await ifPrimaryFails(primary, sentinels)).summary).includes('duplicate-group'),
+    )
+    for (const { client } of sentinels) await client.call('sentinel', 'remove', 'old')
+    await untilGone('duplicate-group', sentinels)
+  })
+
   it('counts no vote of a sentinel that lacks the group, or has the primary at another address', async () => {
     const { primary, sentinels } = await startGroup(kind, { primaryArgs: ['--bind', '127.0.0.1', '127.0.0.2'] })
     const others = sentinels.slice(1)

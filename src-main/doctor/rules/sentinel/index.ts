@@ -1,5 +1,6 @@
 import type { Rule } from '../../rule.ts'
 import { deadSentinels } from './dead-sentinels.ts'
+import { duplicateGroup } from './duplicate-group.ts'
 import { foreignReplica } from './foreign-replica.ts'
 import { withRestartWarning } from './helpers/restart-warning.ts'
 import { noGoodReplica } from './no-good-replica.ts'
@@ -23,6 +24,7 @@ import { unlistedReplica } from './unlisted-replica.ts'
 
 export const SENTINEL_RULES: readonly Rule[] = [
   deadSentinels,
+  duplicateGroup,
   foreignReplica,
   noGoodReplica,
   renamedCommands,
