@@ -9,17 +9,22 @@ import { nodeList } from '../rules/server/helpers/node-list.ts'
 
 /** A repaired link gives a replica its primary's data and password, and so whoever can connect to that replica. */
 export function beforeLinkingOpenReplicas({ primary, replicas }: Shard): RemedyStep[] {
-  if (primary.server?.users === undefined || isOpen(primary)) return []
-  const exposed = replicas.filter(isOpen).filter((replica) => {
+  if (isOpen(primary) !== false) return []
+  // One that is chained gets the data as soon as the one before it does.
+  const needsRepair = replicas.some((replica) => {
     const link = { replica: toldBy(replica), primary: toldBy(primary) }
-    return linkState(link) !== 'up' || loginOutcome(link) !== 'accepted'
+    return linkState(link) !== 'up' || !['accepted', 'unknown'].includes(loginOutcome(link))
   })
+  const exposed = needsRepair ? replicas.filter(isOpen) : []
   return exposed.length === 0
     ? []
     : [{ text: doctorMessages.closeReplicaFirst(nodeList(exposed)), needsDecision: true }]
 }
 
-function isOpen(member: Member): boolean {
+/** Without ACL LIST, by `requirepass`. */
+function isOpen(member: Member): boolean | undefined {
+  const { users, config } = toldBy(member)
+  if (users === undefined) return config?.has('requirepass') ? config.get('requirepass') === '' : undefined
   const rules = rulesOf(toldBy(member), 'default')
   return rules.includes('on') && rules.includes('nopass')
 }

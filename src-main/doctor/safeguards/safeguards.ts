@@ -220,7 +220,7 @@ export class Safeguards {
     const promotes = changes.length > 0 && successors.length > 0
     const displaced = chosen.flatMap((member) => copies.displacedBy(member, shard))
     return [
-      ...(maySync ? beforeLinkingOpenReplicas(shard) : []),
+      ...beforeLinkingOpenReplicas(shard),
       ...barWorseReplicas(copies.lossAtPromotion(shard, elected), kind),
       ...(promotes && !atPromotion.dropped.some(({ isDown }) => isDown) ? keepStoppedFiles(shard) : []),
       ...(promotes ? successors.flatMap((member) => makeRoom(member, shard)) : []),

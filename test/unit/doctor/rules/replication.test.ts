@@ -455,3 +455,11 @@ it.each([
   const [{ rule, remedy }] = check({ users: { default: 'on ~* +@all' } }, replica)
   expect([rule, remedy.some(({ isHeld }) => isHeld)]).toEqual(['replica-auth', isClosedFirst])
 })
+
+it('tells an open replica by requirepass where ACL LIST is missing', () => {
+  const [{ remedy }] = check(
+    { config: { requirepass: '<secret-1>' } },
+    { info: DOWN, config: { requirepass: '', masterauth: '' } },
+  )
+  expect(remedy.some(({ isHeld }) => isHeld)).toBe(true)
+})
