@@ -71,7 +71,7 @@ async function secureCopies(
   const syncs = savesDropped ? await syncsWithData(members, risks) : []
   await withReadsAllowed(await context.nodes.all(comparedIds), async () => {
     await refuseUnequalCopies(risks, context)
-    for (const sync of syncs) await saveDroppedData(sync, acceptedLossIds.includes(sync[0].myself.nodeId), context)
+    for (const sync of syncs) await saveDroppedData(sync, context)
   })
   // Reading all keys takes long enough for another restart.
   await refuseLossyRejoin(await locateMembers(context), acceptedLossIds)

@@ -18,14 +18,9 @@ import {
 
 /**
  * Offsets can be wrong about what a copy holds. So whatever they say, the keys and functions that a sync would replace are saved first.
- * @param isAccepted the user has given this copy up
  * @throws TribRefusal NOT_SYNCED, ConnectFailure
  */
-export async function saveDroppedData(
-  [replica, primary]: Sync,
-  isAccepted: boolean,
-  context: StepContext,
-): Promise<void> {
+export async function saveDroppedData([replica, primary]: Sync, context: StepContext): Promise<void> {
   const { asideFolder, onEvent, signal } = context
   const [own, theirs] = [replica.node.name, primary.node.name]
   const folder = unusedFolder(`${asideFolder!}-dropped-${replica.myself.nodeId.slice(0, 8)}`)
@@ -44,9 +39,7 @@ export async function saveDroppedData(
     else onEvent({ kind: 'warning', text: repairMessages.droppedSaved(own, theirs, count, folder) })
   } catch (error) {
     if (!(error instanceof TribRefusal) || error.code === 'CANCELLED') throw error
-    const text = repairMessages.droppedNotSaved(own, error.text)
-    if (!isAccepted) throw new TribRefusal('NOT_SYNCED', [text, repairMessages.saveByHand])
-    onEvent({ kind: 'warning', text })
+    throw new TribRefusal('NOT_SYNCED', [repairMessages.droppedNotSaved(own, error.text), repairMessages.saveByHand])
   }
 }
 

@@ -160,6 +160,11 @@ describePods((story, kind) => {
       await pods[3].call('ACL', 'SETUSER', 'default', ...rights.split(' '))
       expect(await fix(pods)).toEqual({ code: 1, text: expect.stringContaining('could not be compared') })
     }
+    expect(await fix(pods, '--accept-data-loss')).toEqual({
+      code: 1,
+      text: expect.stringContaining('could not be saved'),
+    })
+    expect(await fix(pods, '--accept-data-loss', '--skip-backup')).toMatchObject({ code: 0 })
   })
 
   story('the next fix refuses reads again after a killed comparison', async (pods, cluster) => {
