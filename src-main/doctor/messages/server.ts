@@ -9,6 +9,9 @@ export const serverRuleMessages = defineMessages('serverRule', {
   memoryFull: (node: string, limit: string) => `${node} refuses writes: it has reached its maxmemory of ${limit}.`,
   noEviction: 'Its maxmemory-policy is noeviction, so it does not evict keys to make room.',
   importMode: 'Its import-mode is on, so it neither evicts keys nor removes expired ones.',
+  clientBuffers: 'Most of its memory holds the buffers of clients, as when one does not read its replies.',
+  findSlowReaders:
+    'Find the clients with a large omem or qbuf in CLIENT LIST, and repair or disconnect them. Deleting keys does not help.',
   littleToEvict: (policy: string) =>
     `Its maxmemory-policy, ${policy}, evicts only keys with an expiry, and fewer than 5% have one.`,
   nothingToEvict: (policy: string) => `It has no keys left that its maxmemory-policy, ${policy}, may evict.`,

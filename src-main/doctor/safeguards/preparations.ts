@@ -1,4 +1,5 @@
 import { joinMessages } from '../../shared/message.ts'
+import { backlogEviction } from '../../trib/preflight/successor.ts'
 import type { DeploymentKind, Shard } from '../deployment.ts'
 import type { RemedyStep } from '../finding.ts'
 import type { Member } from '../member.ts'
@@ -20,6 +21,11 @@ export function makeRoom(member: Member, { primary }: Shard): RemedyStep[] {
   const limit = neededMaxmemory({ replica, primary: toldBy(primary) })
   if (limit === undefined) return []
   return [{ text: doctorMessages.makeRoom(replica.address), commands: configSet([replica], 'maxmemory', limit) }]
+}
+
+export function beforeFirstLink({ primary, replicas }: Shard): RemedyStep[] {
+  const lack = replicas.length > 0 && backlogEviction(primary.address, primary.server?.info)
+  return lack ? [{ text: joinMessages([lack, doctorMessages.makeRoomForBacklog]), needsDecision: true }] : []
 }
 
 /** Without a link, such a replica answers BGSAVE and DBSIZE with MASTERDOWN. */

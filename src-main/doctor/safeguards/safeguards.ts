@@ -27,6 +27,7 @@ import { Copies } from './possible-loss.ts'
 import {
   allowSave,
   barWorseReplicas,
+  beforeFirstLink,
   beforePersistence,
   beforeTopologyChange,
   keepingFiles,
@@ -221,6 +222,7 @@ export class Safeguards {
     const displaced = chosen.flatMap((member) => copies.displacedBy(member, shard))
     return [
       ...beforeLinkingOpenReplicas(shard),
+      ...beforeFirstLink(shard),
       ...barWorseReplicas(copies.lossAtPromotion(shard, elected), kind),
       ...(promotes && !atPromotion.dropped.some(({ isDown }) => isDown) ? keepStoppedFiles(shard) : []),
       ...(promotes ? successors.flatMap((member) => makeRoom(member, shard)) : []),

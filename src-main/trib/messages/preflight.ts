@@ -184,6 +184,8 @@ export const preflightMessages = defineMessages('preflight', {
     `${replica} applies no writes of its primary. If it is under CLIENT PAUSE, end that with CLIENT UNPAUSE.`,
   sharesFile: (replica: string, other: string) =>
     `${replica} has the same RDB file as ${other}, and would overwrite it with another shard's keys. First give each a directory of its own, as slotscope doctor describes.`,
+  backlogTooLarge: (primary: string, free: string, size: string) =>
+    `With its first replica, ${primary} needs ${size} for its backlog (repl-backlog-size), but has only ${free} left before it evicts.`,
   shardTooLarge: (replica: string, limit: string, primary: string, size: string) =>
     `Replica ${replica} has a maxmemory of ${limit}, too little to take over from ${primary}, which uses ${size}.`,
   makeRoom: 'Raise maxmemory, free some memory, or send it fewer keys.',

@@ -12,7 +12,7 @@ import type { TribNode } from '../trib-node.ts'
 import { earlierEviction } from './eviction-settings.ts'
 import { successorFaults } from './replica-sync.ts'
 import { sharingFileWith } from './shared-files.ts'
-import { lackOfRoomAfterSync } from './successor.ts'
+import { lackOfRoomAfterSync, lackOfRoomForBacklog } from './successor.ts'
 import { lackOfDisk } from './takes-writes.ts'
 
 /** On Redis 6.2, a former primary stays paused for up to 10 s after a planned failover. */
@@ -63,7 +63,10 @@ async function refuseUnfitFor(
   if (takesOver && (await lackOfDisk(primary)))
     throw new TribRefusal('NOT_SYNCED', [tribMessages.demotedCannotSave(primary.name)])
   await refusePaused(node)
-  const lack = isNew && (await lackOfRoomAfterSync(node, primary, allowsEviction))
+  const lack =
+    isNew &&
+    ((await lackOfRoomAfterSync(node, primary, allowsEviction)) ??
+      (await lackOfRoomForBacklog(primary, allowsEviction)))
   if (lack) throw lack
   const eviction = !allowsEviction && (await earlierEviction(node, primary))
   if (eviction) throw eviction

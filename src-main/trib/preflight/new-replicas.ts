@@ -15,7 +15,7 @@ import { refuseReplicaWithoutModules } from './module-keys.ts'
 import { replicaPersistenceWarnings } from './persistence.ts'
 import { areAlike, loadsAtReplica, payloadsOf } from './readable.ts'
 import { newLinks } from './replica-moves.ts'
-import { lackOfRoomAfterSync } from './successor.ts'
+import { lackOfRoomAfterSync, lackOfRoomForBacklog } from './successor.ts'
 
 /**
  * Asks whether the nodes that get another primary can hold its data. A replica that lacks one of its databases shuts down during the sync.
@@ -52,10 +52,7 @@ export async function preflightNewReplicas(
       ]
       await refuseMissingDatabases(primary, replica)
       await refuseReplicaWithoutModules(replica, primary, preflightMessages.chooseOtherPrimary)
-      const lack = members.has(nodeId)
-        ? undefined
-        : ((await earlierEviction(replica, primary)) ?? (await lackOfRoomAfterSync(replica, primary, true)))
-      if (lack !== undefined) warnings.push(withoutPrefix(firstLine(lack.parts[0]!)))
+      if (!members.has(nodeId)) warnings.push(...(await memoryWarnings(replica, primary)))
       if (await canFollow(replica, primary)) {
         if (members.has(nodeId)) warnings.push(...(await weakerCopyWarnings(replica, primary, kind === 'spread')))
         continue
@@ -68,6 +65,14 @@ export async function preflightNewReplicas(
   } finally {
     for (const node of newcomers) node.close()
   }
+}
+
+async function memoryWarnings(replica: TribNode, primary: TribNode): Promise<Message[]> {
+  return [
+    await earlierEviction(replica, primary),
+    await lackOfRoomAfterSync(replica, primary, true),
+    await lackOfRoomForBacklog(primary, false),
+  ].flatMap((lack) => (lack ? [withoutPrefix(firstLine(lack.parts[0]!))] : []))
 }
 
 /** @param isOurChoice the user has not named this pair, so one that may lose writes is refused */

@@ -1,5 +1,6 @@
 import { infoFields } from '../../client/replies/info.ts'
 import { least } from '../../shared/extremes.ts'
+import type { Message } from '../../shared/message.ts'
 import { MIN_BYTES_PER_KEY } from '../../topology/replication/sync-loss.ts'
 import { keyCountOf } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
@@ -10,7 +11,7 @@ import { formatDecimalBytes } from '../../shared/format.ts'
 import { preflightMessages } from '../messages/preflight.ts'
 import { tribMessages } from '../messages/trib.ts'
 import type { TribNode } from '../trib-node.ts'
-import { countedBytesAt, roomAt, unknownRoom, type Room } from './room.ts'
+import { countedBytesAt, roomAt, roomIn, unknownRoom, type Room } from './room.ts'
 
 /** Without offsets to compare, a replica may lack this share of the keys because it lags. */
 const LAGGING_SHARE = 0.01
@@ -119,6 +120,27 @@ export async function lackOfRoomAfterSync(
   )
   const advice = own.evicts ? preflightMessages.wouldEvict(own.policy) : preflightMessages.makeRoom
   return new TribRefusal('TARGET_REFUSES', [tribMessages.errorWithAdvice(lack, advice)])
+}
+
+/** A primary gets a backlog with its first replica, and that counts towards its `maxmemory`. Says so if it would evict keys for it. */
+export function backlogEviction(name: string, info: ReadonlyMap<string, string> | undefined): Message | undefined {
+  const room = roomIn(info)
+  const sizeBytes = info?.get('repl_backlog_active') === '0' ? Number(info.get('repl_backlog_size') ?? 0) : 0
+  if (room?.evicts !== true || sizeBytes <= room.freeBytes) return undefined
+  return preflightMessages.backlogTooLarge(name, formatDecimalBytes(room.freeBytes), formatDecimalBytes(sizeBytes))
+}
+
+/** @throws ConnectFailure */
+export async function lackOfRoomForBacklog(
+  primary: TribNode,
+  allowsEviction: boolean,
+): Promise<TribRefusal | undefined> {
+  const info = await infoOf(primary, 'all')
+  const lack = backlogEviction(primary.name, info)
+  if (lack === undefined || allowsEviction) return undefined
+  return new TribRefusal('TARGET_REFUSES', [
+    tribMessages.errorWithAdvice(lack, preflightMessages.wouldEvict(roomIn(info)!.policy)),
+  ])
 }
 
 /** Whether a replica is over its limit by more than a primary that is just as full explains. */

@@ -4,6 +4,7 @@ import type { MovedNode } from '../../topology/moved-node-data.ts'
 import { hasHeardNobody, lostPeers, movedNodes, type AddressChange } from '../../topology/moved-nodes.ts'
 import { carryOut, type ChangeOutcome, type ChangeRequest } from '../change/change.ts'
 import type { TribListener } from '../event.ts'
+import { infoOf } from '../import/live/info-of.ts'
 import { withFoundNodes, type FoundNode, type SearchRequest } from '../join/node-search.ts'
 import { repairMessages } from '../messages/repair.ts'
 import { endRejoin, openRejoins } from '../operation/open-rejoins.ts'
@@ -11,6 +12,7 @@ import { refuseLoading } from '../preflight/rejoin-copies.ts'
 import { refuseLossyRejoin, syncsWithData, type Risk } from '../preflight/rejoin.ts'
 import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import { fullNodeWarning } from '../preflight/room.ts'
+import { backlogEviction } from '../preflight/successor.ts'
 import { TribRefusal } from '../refusal.ts'
 import { retryWhileLoading } from '../steps/after-loading.ts'
 import { idsRefusingReads } from '../steps/compare-copies.ts'
@@ -154,7 +156,11 @@ async function unlinkedReplicas(members: readonly FoundNode[], { onEvent, signal
 
 async function fullPrimaryWarnings(members: readonly FoundNode[]): Promise<Message[]> {
   const primaries = members.filter(({ myself }) => myself.role === 'primary')
-  return (await Promise.all(primaries.map(({ node }) => fullNodeWarning(node)))).filter((text) => text !== undefined)
+  return (
+    await Promise.all(
+      primaries.map(async ({ node }) => backlogEviction(node.name, await infoOf(node, 'all')) ?? fullNodeWarning(node)),
+    )
+  ).filter((text) => text !== undefined)
 }
 
 function warningOf({ text, comparable }: Risk): Message {

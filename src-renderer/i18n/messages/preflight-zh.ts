@@ -118,6 +118,8 @@ export const preflightZh: Translations['preflight'] = {
     `${replica} 没有应用主节点的写入。如果它处于 CLIENT PAUSE 状态，请用 CLIENT UNPAUSE 解除。`,
   sharesFile: (replica, other) =>
     `${replica} 与 ${other} 使用同一个 RDB 文件，会用另一个分片的键覆盖它。请先按 slotscope doctor 的说明为它们分别设置目录。`,
+  backlogTooLarge: (primary, free, size) =>
+    `有了第一个副本后，${primary} 的复制积压缓冲区（repl-backlog-size）需要 ${size}，但它在开始淘汰键之前只剩 ${free}。`,
   shardTooLarge: (replica, limit, primary, size) =>
     `副本 ${replica} 的 maxmemory 为 ${limit}，不足以接替已使用 ${size} 的 ${primary}。`,
   makeRoom: '请调高 maxmemory、释放内存，或少迁入一些键。',

@@ -7,6 +7,8 @@ export const serverRuleZh: Translations['serverRule'] = {
   memoryFull: (node, limit) => `${node} 拒绝写入：已达到 maxmemory（${limit}）。`,
   noEviction: '它的 maxmemory-policy 是 noeviction，不会淘汰键来腾出空间。',
   importMode: '它的 import-mode 已开启，因此既不淘汰键，也不删除过期的键。',
+  clientBuffers: '它的大部分内存被客户端缓冲区占用，例如有客户端不读取回复。',
+  findSlowReaders: '请在 CLIENT LIST 中找出 omem 或 qbuf 很大的客户端，修复或断开它们。删除键没有帮助。',
   littleToEvict: (policy) => `它的 maxmemory-policy（${policy}）只淘汰带过期时间的键，而这样的键不到 5%。`,
   nothingToEvict: (policy) => `已没有可按其 maxmemory-policy（${policy}）淘汰的键。`,
   evictsByPolicy: (policy) => `达到 maxmemory 时它会淘汰键（${policy}）。这对缓存来说是正常的。`,

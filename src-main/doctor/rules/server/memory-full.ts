@@ -18,7 +18,8 @@ import { configSet, KEEP_SETTINGS, MB, megabytes } from './helpers/steps.ts'
 const HOVER_SHARE = 0.02
 const HOVER_BYTES = MB
 const FEW_SHARE = 0.05
-const QUOTED = ['used_memory', 'maxmemory', 'maxmemory_policy', 'errorstat_OOM']
+const MANY_BUFFER_BYTES = 10 * MB
+const QUOTED = ['used_memory', 'mem_clients_normal', 'maxmemory', 'maxmemory_policy', 'errorstat_OOM']
 
 export const memoryFull: Rule = {
   name: 'memory-full',
@@ -83,7 +84,12 @@ function hasFewCandidates({ info }: ServerSnapshot, { policy }: Room): boolean {
   return policy.startsWith('volatile') && expiringCount < keyCount * FEW_SHARE
 }
 
+function hasLargeBuffers({ info }: ServerSnapshot): boolean {
+  return Number(info?.get('mem_clients_normal')) > Math.max(MANY_BUFFER_BYTES, Number(info?.get('used_memory')) / 2)
+}
+
 function whyNoEviction(server: ServerSnapshot, { evicts, policy }: Room): Message {
+  if (hasLargeBuffers(server)) return serverRuleMessages.clientBuffers
   if (!evicts) return serverRuleMessages.noEviction
   return isInImportMode(server) ? serverRuleMessages.importMode : serverRuleMessages.nothingToEvict(policy)
 }
@@ -96,6 +102,7 @@ function refusesWrites(server: ServerSnapshot, room: Room): boolean {
 }
 
 function raiseLimit(server: ServerSnapshot, room: Room, deployment: Deployment): RemedyStep[] {
+  if (hasLargeBuffers(server)) return [{ text: serverRuleMessages.findSlowReaders }]
   if (!canGrow(server, room)) return [{ text: serverRuleMessages.storeLess }]
   const links = linksOf(deployment)
   const linksBelow = (limitBytes: number): Link[] =>

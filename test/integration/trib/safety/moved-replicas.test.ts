@@ -101,6 +101,23 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       expect(steps.filter(({ plan }) => plan)).toMatchObject([{ plan: { kind: 'spread' }, isHeld: true }])
     })
 
+    it('goes to no primary that would evict keys for its first backlog, unless that is allowed', async () => {
+      const settings = {
+        'cluster-allow-replica-migration': 'no',
+        maxmemory: '50mb',
+        'maxmemory-policy': 'volatile-lru',
+      }
+      const [[bare], [, spare]] = await placedCluster(kind, '2 342 43', settings)
+      await bare.call('config', 'set', 'repl-backlog-size', '50mb')
+      for (const line of [
+        `spread ${bare.address}`,
+        `replicate ${bare.address} ${await idOf(spare)} ${await idOf(bare)}`,
+      ]) {
+        expect(await problems(`${line} --yes`), line).toContain('for its backlog')
+        expect(await problems(`${line} --dry-run --allow-eviction`), line).toBe('')
+      }
+    })
+
     it('stays if it cannot save', async () => {
       const { nodes, address } = await unspread(kind)
       const setting = async (name: string) => ((await nodes[1].call('config', 'get', name)) as string[])[1]

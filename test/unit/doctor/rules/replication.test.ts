@@ -463,3 +463,21 @@ it('tells an open replica by requirepass where ACL LIST is missing', () => {
   )
   expect(remedy.some(({ isHeld }) => isHeld)).toBe(true)
 })
+
+it.each([
+  [1e6, false],
+  [5e8, true],
+])('with a first backlog of %i bytes at an evicting primary, holds the repair of a link: %s', (size, isHeld) => {
+  const info = {
+    maxmemory: 1e9,
+    used_memory: 8e8,
+    maxmemory_policy: 'volatile-lru',
+    repl_backlog_active: 0,
+    repl_backlog_size: size,
+  }
+  const [{ remedy }] = check(
+    { info, config: { requirepass: '<secret-1>' } },
+    { info: DOWN, config: { masterauth: '' } },
+  )
+  expect(remedy.some((step) => step.isHeld)).toBe(isHeld)
+})

@@ -65,3 +65,8 @@ describe('a server', () => {
     expect(remedy.flatMap(({ commands = [] }) => commands.map(({ args }) => args[1]))).toEqual(expected)
   })
 })
+
+it('blames the buffers of clients where they fill the memory', () => {
+  const [{ cause, remedy }] = check({ ...FULL, mem_clients_normal: 9e8 })
+  expect([String(cause), remedy.flatMap(({ shell }) => shell)]).toEqual([expect.stringContaining('buffers'), []])
+})
