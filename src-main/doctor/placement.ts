@@ -37,7 +37,7 @@ export interface Placement {
 type Locate = (node: NamedNode, server?: ServerSnapshot) => Pick<PlacedServer, 'ip' | 'host' | 'zone'>
 
 export function placementOf(deployment: Deployment): Placement {
-  const locate = locator(deployment)
+  const locate = withZonesOfHosts(locator(deployment), deployment)
   const foreign = withForeignKeys(deployment)
   const forgotten = new Set(deployment.kind === 'cluster' ? clustersOf(deployment).flatMap(forgottenReplicas) : [])
   const emptied = new Set(deployment.shards.flatMap(emptiedReplicas))
@@ -105,6 +105,18 @@ export function unsyncedWinners(
 export function placesProblem(deployment: Deployment): Message | undefined {
   const { nodes } = placementOf(deployment)
   return unmatchedPlaces(deployment.hosts, nodes) ?? unmatchedPlaces(deployment.zones, nodes)
+}
+
+/** Sentinels name no zone, but are in that of their host. One address for all nodes, as behind NAT, tells nothing. */
+function withZonesOfHosts(locate: Locate, { members }: Deployment): Locate {
+  const places = [...members.values()].map((member) => locate({ ...member, ip: listedIp(member) }, member.server))
+  const byHost = Map.groupBy(places, ({ host }) => host)
+  byHost.delete(undefined)
+  const zones = new Map([...byHost].map(([host, some]) => [host, some.find(({ zone }) => zone)?.zone]))
+  return (node, server) => {
+    const place = locate(node, server)
+    return zones.size < 2 ? place : { ...place, zone: place.zone ?? zones.get(place.host) }
+  }
 }
 
 function locator({ hosts, zones, servers, members }: Deployment): Locate {

@@ -186,6 +186,8 @@ export const preflightMessages = defineMessages('preflight', {
     `${replica} has the same RDB file as ${other}, and would overwrite it with another shard's keys. First give each a directory of its own, as slotscope doctor describes.`,
   backlogTooLarge: (primary: string, free: string, size: string) =>
     `With its first replica, ${primary} needs ${size} for its backlog (repl-backlog-size), but has only ${free} left before it evicts.`,
+  failOverYourself: (replica: string) =>
+    `      The plan needs ${replica} to take over. If you accept that risk, back up the primary, promote a replica with trib failover, and run spread again.`,
   shardTooLarge: (replica: string, limit: string, primary: string, size: string) =>
     `Replica ${replica} has a maxmemory of ${limit}, too little to take over from ${primary}, which uses ${size}.`,
   makeRoom: 'Raise maxmemory, free some memory, or send it fewer keys.',

@@ -11,6 +11,7 @@ import { readReplicaLink } from '../replica-link.ts'
 import type { TribNode } from '../trib-node.ts'
 import { earlierEviction } from './eviction-settings.ts'
 import { successorFaults } from './replica-sync.ts'
+import { replicationWarnings } from './replication-faults.ts'
 import { sharingFileWith } from './shared-files.ts'
 import { lackOfRoomAfterSync, lackOfRoomForBacklog } from './successor.ts'
 import { lackOfDisk } from './takes-writes.ts'
@@ -62,6 +63,8 @@ async function refuseUnfitFor(
 ): Promise<void> {
   if (takesOver && (await lackOfDisk(primary)))
     throw new TribRefusal('NOT_SYNCED', [tribMessages.demotedCannotSave(primary.name)])
+  const [unreplicated] = takesOver ? await replicationWarnings(primary) : []
+  if (unreplicated) throw notSynced(unreplicated, preflightMessages.failOverYourself(node.name))
   await refusePaused(node)
   const lack =
     isNew &&

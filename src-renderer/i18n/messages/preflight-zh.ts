@@ -120,6 +120,8 @@ export const preflightZh: Translations['preflight'] = {
     `${replica} 与 ${other} 使用同一个 RDB 文件，会用另一个分片的键覆盖它。请先按 slotscope doctor 的说明为它们分别设置目录。`,
   backlogTooLarge: (primary, free, size) =>
     `有了第一个副本后，${primary} 的复制积压缓冲区（repl-backlog-size）需要 ${size}，但它在开始淘汰键之前只剩 ${free}。`,
+  failOverYourself: (replica) =>
+    `      该计划需要 ${replica} 接替主节点。如果接受这一风险，请先备份主节点，用 trib failover 提升副本，再重新运行 spread。`,
   shardTooLarge: (replica, limit, primary, size) =>
     `副本 ${replica} 的 maxmemory 为 ${limit}，不足以接替已使用 ${size} 的 ${primary}。`,
   makeRoom: '请调高 maxmemory、释放内存，或少迁入一些键。',

@@ -62,6 +62,14 @@ describe.each(KINDS)('whether sentinels of %s could fail over', { timeout: 180_0
     await untilGone('duplicate-group', sentinels)
   })
 
+  it('takes them to be in the zone of their host', async () => {
+    const { primary, sentinels } = await startGroup(kind)
+    const snapshot = await liveSnapshot(sentinels.map(addressOf), { sampleMs: 0 })
+    const hosts = new Map([primary, ...sentinels.slice(1)].map((node) => [addressOf(node), 'machine']))
+    const { failures } = reportOf({ ...snapshot, hosts, zones: new Map([[addressOf(primary), 'a']]) }).whatIf
+    expect(failures.find(({ name }) => name === 'a').outage).toBe('total')
+  })
+
   it('counts no vote of a sentinel that lacks the group, or has the primary at another address', async () => {
     const { primary, sentinels } = await startGroup(kind, { primaryArgs: ['--bind', '127.0.0.1', '127.0.0.2'] })
     const others = sentinels.slice(1)

@@ -1,3 +1,4 @@
+import { PING_BYTES } from '../../../topology/replication/sync-loss.ts'
 import type { Deployment } from '../../deployment.ts'
 import { quoteFields } from '../../fields.ts'
 import type { Problem } from '../../finding.ts'
@@ -72,10 +73,10 @@ function lacksSuccessor(server: ServerSnapshot, deployment: Deployment): boolean
   )
 }
 
-/** All replicas that are connected have caught up, so the one that FAILOVER TO has named is not among them. */
+/** All replicas that are connected have caught up but for a ping, so the one that FAILOVER TO has named is not among them. */
 function waitsForUnlisted(sample: Sample): boolean {
   const written = Number(sample.info?.get('master_repl_offset'))
-  return replicaFieldsOf(sample).every((field) => countIn(sample.info, field, 'offset') === written)
+  return replicaFieldsOf(sample).every((field) => countIn(sample.info, field, 'offset') >= written - PING_BYTES)
 }
 
 function replicaFieldsOf({ info }: Sample): string[] {

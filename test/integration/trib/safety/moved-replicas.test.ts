@@ -118,6 +118,13 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       }
     })
 
+    it.runIf(kind === 'redis-8.8')('replaces no primary whose vectors it may lack', async () => {
+      const [[first], [second]] = await placedCluster(kind, '23 23 43')
+      await first.call('vadd', '{b}v', 'values', 2, 1, 2, 'e')
+      await second.call('vadd', '{c}v', 'values', 2, 1, 2, 'e')
+      expect(await problems(`spread --yes ${first.address}`)).toContain('have sent VADD')
+    })
+
     it('stays if it cannot save', async () => {
       const { nodes, address } = await unspread(kind)
       const setting = async (name: string) => ((await nodes[1].call('config', 'get', name)) as string[])[1]
