@@ -1,5 +1,6 @@
+import { formatAddress } from '../../shared/address.ts'
 import { loginOutcome } from '../../topology/replication/login.ts'
-import type { Shard } from '../deployment.ts'
+import type { Deployment, Shard } from '../deployment.ts'
 import type { RemedyStep } from '../finding.ts'
 import type { Member } from '../member.ts'
 import { doctorMessages } from '../messages/doctor.ts'
@@ -19,6 +20,15 @@ export function beforeLinkingOpenReplicas({ primary, replicas }: Shard): RemedyS
   return exposed.length === 0
     ? []
     : [{ text: doctorMessages.closeReplicaFirst(nodeList(exposed)), needsDecision: true }]
+}
+
+/** The same for a node that a plan adds. */
+export function beforeAddingOpenNode({ plan, isFallback }: RemedyStep, { members }: Deployment): RemedyStep[] {
+  if (plan?.kind !== 'add-node') return []
+  const primary = members.get(plan.primaryId)
+  const exposed = [...members.values()].filter((one) => one.address === formatAddress(plan) && isOpen(one))
+  if (exposed.length === 0 || primary === undefined || isOpen(primary) !== false) return []
+  return [{ text: doctorMessages.closeReplicaFirst(nodeList(exposed)), needsDecision: true, isFallback }]
 }
 
 /** Without ACL LIST, by `requirepass`. */

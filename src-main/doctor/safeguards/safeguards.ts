@@ -21,7 +21,7 @@ import {
   failoverCautions,
   keepingLastWrites,
 } from './last-writes.ts'
-import { beforeLinkingOpenReplicas } from './open-replicas.ts'
+import { beforeAddingOpenNode, beforeLinkingOpenReplicas } from './open-replicas.ts'
 import { cannotSave, maySyncSoon, pauseSync, resumeSync } from './pause-sync.ts'
 import { Copies } from './possible-loss.ts'
 import {
@@ -117,6 +117,7 @@ export class Safeguards {
       .map((step) => this.#hazards.avoidedIn(step, rule))
       .flatMap((step) => [
         ...this.#beforeSave(step, problem),
+        ...beforeAddingOpenNode(step, this.#deployment),
         ...beforePersistence(step),
         ...beforeSettingChange(step, this.#byAddress),
         ...beforeTopologyChange(step, this.#withDiskError),

@@ -54,7 +54,9 @@ describePods((story) => {
     expect(first.rule).toBe('misdirected-replica')
     await applyRemedy(first)
     await a.call('ACL', 'SETUSER', 'default', '+@all')
-    await until('its login has failed', async () => /errorstat_WRONGPASS:count=[2-9]/.test(await a.call('INFO', 'all')))
+    await until('its login has failed', async () =>
+      /errorstat_WRONGPASS:count=([2-9]|\d\d)/.test(await a.call('INFO', 'all')),
+    )
     expect(await replica.call('DBSIZE')).toBe(String(KEYS_PER_SHARD))
     expect(causes(await diagnoseLive(addresses(running)))).not.toContain('misdirected-replica')
   })

@@ -86,6 +86,7 @@ describe('advice', () => {
       [C]: { host: '10.0.0.2' },
       [A1]: { host: '10.0.0.2' },
       [B1]: { host: '10.0.0.3' },
+      [nodeId(5)]: { host: '10.0.0.4' },
     })
     expect(about(spread)).toEqual([['failure-domain', '7000 7001', [{ kind: 'spread' }]]])
   })
