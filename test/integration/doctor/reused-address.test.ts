@@ -42,7 +42,7 @@ describePods((story) => {
     const [running, oldIp] = [[a, b, replica], primary.ip]
     await Promise.all(pods.map((pod) => pod.kill()))
     await primary.moveTo(cluster.newIp())
-    const settings = '--cluster-replica-no-failover yes --user default on nopass ~* +@all -psync -sync'.split(' ')
+    const settings = '--cluster-replica-no-failover yes --masteruser late --masterauth secret'.split(' ')
     for (const pod of running) await pod.setBusBlocked(true)
     await restartAt(running, [oldIp, cluster.newIp(), cluster.newIp()], ...settings)
     await untilListed([replica], /fail/)
@@ -53,7 +53,8 @@ describePods((story) => {
     const [first] = await diagnoseLive(addresses(running))
     expect(first.rule).toBe('misdirected-replica')
     await applyRemedy(first)
-    await a.call('ACL', 'SETUSER', 'default', '+@all')
+    await a.call('ACL', 'SETUSER', 'late', 'on', '>secret', '+@all')
+    await a.call('CONFIG', 'RESETSTAT')
     await until('its login has failed', async () =>
       /errorstat_WRONGPASS:count=([2-9]|\d\d)/.test(await a.call('INFO', 'all')),
     )
