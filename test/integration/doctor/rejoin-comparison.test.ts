@@ -139,13 +139,7 @@ describePods((story, kind) => {
 
   story('fix waits for a replica that loads the sync which it has started', async (pods, cluster) => {
     await turnOnAof(pods)
-    await write(
-      pods,
-      'EVAL',
-      "for i = 1, 200 do redis.call('SET', KEYS[1] .. i, string.rep('x', 100000)) end",
-      '1',
-      '{a}k',
-    )
+    for (let i = 0; i < 200; i++) await write(pods, 'SETRANGE', `{a}k${i}`, '100000', 'x')
     await moveAll(pods, cluster)
     await pods[2].call('CONFIG', 'SET', 'rdbcompression', 'no')
     await pods[2].call('CONFIG', 'SET', 'repl-diskless-sync-delay', '0')
