@@ -115,6 +115,8 @@ function areSeveral(address: string, groups: readonly OutputGroup[]): boolean {
   if (differ(({ identity }) => identity.nodeId)) return true
   return (
     (isLoopback(hostIn(address)) || isIP(hostIn(address)) === 0) &&
-    (differ(({ identity }) => identity.runId) || differ((group) => originsOf(group)[0]?.machine))
+    (differ(({ identity }) => identity.runId) ||
+      differ((group) => originsOf(group)[0]?.machine) ||
+      differ((group) => originsOf(group)[0]?.scope))
   )
 }

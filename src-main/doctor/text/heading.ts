@@ -8,6 +8,8 @@ export interface Heading {
   readonly port?: number | undefined
   /** The pod, container or machine, or what a title calls the node. */
   readonly machine?: string | undefined
+  /** The host or namespace within which that name is unique. */
+  readonly scope?: string | undefined
   readonly path?: string | undefined
 }
 
@@ -20,6 +22,7 @@ const PROGRAM =
 const BARE_COMMAND =
   /^(?:cluster (?:nodes|info|shards)|info(?: \w+)?|(?:config|slowlog) get\b.*|sentinel (?:masters|(?:master|replicas|slaves|sentinels) [^ ]+)):?$/i
 const OPTION_WITH_VALUE = /^(?:-[nceuwpl]|--(?:namespace|container|context|tail|since|user))$/
+const SCOPE_OPTION = / (?:-[nH]|--(?:namespace|context|kubeconfig|host|project-name))[ =](?!\d+(?: |$))([^ ]+)/g
 const SSH_OPTION_WITH_VALUE = /^-[BDEFIJLORSWbceilmopw]$/
 const IPV4 = /^\d{1,3}(?:\.\d{1,3}){3}$/
 /** Words in titles and file names that say what the text is, and not whose. */
@@ -67,9 +70,18 @@ function shellHeading(text: string): Heading | undefined {
   const words = command.replace(/["']/g, '').split(' ')
   const machine = remoteIn(words) ?? promptHost
   const cliAt = words.findIndex((word) => /-cli(?:\.exe)?$/.test(word))
-  if (cliAt !== -1) return { isPrompt: true, machine, ...cliTarget(words.slice(cliAt)) }
+  const scope = scopeIn(words.slice(0, cliAt === -1 ? undefined : cliAt).join(' '), promptHost)
+  if (cliAt !== -1) return { isPrompt: true, machine, scope, ...cliTarget(words.slice(cliAt)) }
   const path = words.find((word) => /\.(?:conf|log|txt)$/.test(word))
-  return { isPrompt: true, machine, ...(path === undefined ? {} : headingOfPath(path)) }
+  return { isPrompt: true, machine, scope, ...(path === undefined ? {} : headingOfPath(path)) }
+}
+
+function scopeIn(command: string, promptHost: string | undefined): string {
+  const options = /\b(?:kubectl|oc|k|docker|podman)\b/.test(command) ? [...command.matchAll(SCOPE_OPTION)] : []
+  const host = /\b(?:docker|podman)\b.* (?:exec|logs) /.test(command) ? promptHost : undefined
+  // After `ssh`, the machine is the host, which may have several containers.
+  const container = /\bssh\b/.test(command) ? remoteIn(command.split(' ').filter((word) => word !== 'ssh')) : undefined
+  return [host, container, ...options.map(([, value]) => value).sort()].filter(Boolean).join()
 }
 
 function remoteIn(words: readonly string[]): string | undefined {

@@ -9,6 +9,7 @@ export interface Origin {
   /** For a server whose address stays unknown. */
   readonly name: string
   readonly machine?: string | undefined
+  readonly scope?: string | undefined
   readonly host?: string | undefined
   readonly port?: number | undefined
   /** The file's name has the host, so the user knows the server by it, even if it is a loopback address. */
@@ -21,6 +22,7 @@ export function originOf(inputName: string, heading: Heading = {}, previous?: Or
   const file = headingOfPath(inputName)
   const machine =
     heading.machine ?? (heading.isPrompt ? previous?.machine : isIP(heading.host ?? '') ? heading.host : undefined)
+  const scope = heading.machine === undefined && heading.isPrompt ? previous?.scope : heading.scope
   const hosts = [heading.host, isIP(machine ?? '') ? machine : undefined, file.host]
     .filter((host) => host !== undefined)
     .filter((host) => !isMasked(host))
@@ -28,11 +30,12 @@ export function originOf(inputName: string, heading: Heading = {}, previous?: Or
   const port = heading.port ?? file.port
   const isRemote = host !== undefined && !isLoopback(host)
   const path = heading.machine === undefined ? ownerOfPath(heading.path ?? '') : ''
-  const place = isRemote ? host : [ownerOfPath(inputName), machine, path].join('|')
+  const place = isRemote ? host : [ownerOfPath(inputName), scope, machine, path].join('|')
   return {
     key: `${place}|${port ?? 6379}`,
     name: machine ?? heading.path ?? inputName,
     machine,
+    scope,
     host,
     port,
     isHostOfFile: host !== undefined && host === file.host,
