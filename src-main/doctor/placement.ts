@@ -1,5 +1,5 @@
 import { parseAddress } from '../shared/address.ts'
-import { machineOf, placeOf, unmatchedPlaces, withNeighbors, type NamedNode } from '../shared/places.ts'
+import { machineOf, placeOf, unmatchedPlaces, withNeighbors, zonesOfHosts, type NamedNode } from '../shared/places.ts'
 import type { Message } from '../shared/message.ts'
 import type { Placed, PlacedNode, PlacedShard } from '../trib/plan/placement/layout.ts'
 import type { Deployment, Shard } from './deployment.ts'
@@ -107,15 +107,13 @@ export function placesProblem(deployment: Deployment): Message | undefined {
   return unmatchedPlaces(deployment.hosts, nodes) ?? unmatchedPlaces(deployment.zones, nodes)
 }
 
-/** Sentinels name no zone, but are in that of their host. One address for all nodes, as behind NAT, tells nothing. */
+/** Sentinels name no zone, but are in that of their host. */
 function withZonesOfHosts(locate: Locate, { members }: Deployment): Locate {
   const places = [...members.values()].map((member) => locate({ ...member, ip: listedIp(member) }, member.server))
-  const byHost = Map.groupBy(places, ({ host }) => host)
-  byHost.delete(undefined)
-  const zones = new Map([...byHost].map(([host, some]) => [host, some.find(({ zone }) => zone)?.zone]))
+  const zones = zonesOfHosts(places)
   return (node, server) => {
     const place = locate(node, server)
-    return zones.size < 2 ? place : { ...place, zone: place.zone ?? zones.get(place.host) }
+    return { ...place, zone: place.zone ?? zones.get(place.host) }
   }
 }
 

@@ -69,6 +69,15 @@ export function withNeighbors(machines: Places | undefined, nodes: readonly Name
   return new Map([...inherited, ...machines])
 }
 
+/** The zone of each host on which a node has one. One address for all nodes, as behind NAT, tells nothing. */
+export function zonesOfHosts(
+  nodes: readonly Partial<Record<'host' | 'zone', string | undefined>>[],
+): ReadonlyMap<string | undefined, string | undefined> {
+  const byHost = Map.groupBy(nodes, ({ host }) => host)
+  byHost.delete(undefined)
+  return new Map(byHost.size < 2 ? [] : [...byHost].map(([host, some]) => [host, some.find(({ zone }) => zone)?.zone]))
+}
+
 function namesOf({ id, address, ip }: NamedNode): string[] {
   const parsed = parseAddress(address)
   if (parsed === undefined) return [id, address]

@@ -1,5 +1,5 @@
 import { asciiLower } from '../shared/ascii.ts'
-import { replyBytes } from '../resp/reply-value.ts'
+import { replyBytes, replyItems } from '../resp/reply-value.ts'
 import { parseInfoFields } from '../client/replies/info.ts'
 import type { TribNode } from './trib-node.ts'
 
@@ -27,4 +27,10 @@ export function successfulCallsIn(field = ''): number {
 export async function countCalls(node: TribNode, command: string): Promise<number | undefined> {
   const stats = await commandStatsOf(node)
   return stats && successfulCallsIn(stats.get(`cmdstat_${command}`))
+}
+
+/** None if this user may not ask. @throws ConnectFailure */
+export async function lackingCommands(node: TribNode, names: readonly string[]): Promise<string[]> {
+  const infos = replyItems(await node.send(['COMMAND', 'INFO', ...names]))
+  return infos?.length === names.length ? names.filter((_, i) => (replyItems(infos[i]!)?.length ?? 0) === 0) : []
 }

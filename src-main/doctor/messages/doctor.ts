@@ -80,7 +80,7 @@ export const doctorMessages = defineMessages('doctor', {
     `${node} keeps trying to sync, and drops its keys if that succeeds. So first give it a login that fails. A sync that has begun would go on: unless this node’s INFO shows loading:1, end it right afterwards with CLIENT KILL TYPE replica at its primary. Back this node up at once, and repair nothing while its primary’s INFO lists it.`,
   closeReplicaFirst: (nodes: string) =>
     `Unlike at the primary, no login is needed at ${nodes}, so anyone who can connect could read the data and masterauth there. First set a password for the default user there, and end its open connections with CLIENT KILL USER default.`,
-  makeRoomForBacklog: 'Raise its maxmemory before a replica connects, unless it may evict those keys.',
+  makeRoomForBacklog: 'Raise its maxmemory before a replica connects, or it will evict keys or refuse writes.',
   mayExit: (nodes: string) =>
     `The next step makes every node write its nodes.conf, and one that cannot exits with all its unsaved keys. ${nodes} failed to save. Go on only once CLUSTER SAVECONFIG answers OK there.`,
   copyBeforeStart:

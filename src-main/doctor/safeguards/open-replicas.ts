@@ -1,11 +1,10 @@
 import { formatAddress } from '../../shared/address.ts'
-import { loginOutcome } from '../../topology/replication/login.ts'
+import { loginOutcome, needsNoLogin } from '../../topology/replication/login.ts'
 import type { Deployment, Shard } from '../deployment.ts'
 import type { RemedyStep } from '../finding.ts'
 import type { Member } from '../member.ts'
 import { doctorMessages } from '../messages/doctor.ts'
 import { linkState, toldBy } from '../rules/replication/helpers/links.ts'
-import { rulesOf } from '../rules/replication/helpers/users.ts'
 import { nodeList } from '../rules/server/helpers/node-list.ts'
 
 /** A repaired link gives a replica its primary's data and password, and so whoever can connect to that replica. */
@@ -31,10 +30,6 @@ export function beforeAddingOpenNode({ plan, isFallback }: RemedyStep, { members
   return [{ text: doctorMessages.closeReplicaFirst(nodeList(exposed)), needsDecision: true, isFallback }]
 }
 
-/** Without ACL LIST, by `requirepass`. */
 function isOpen(member: Member): boolean | undefined {
-  const { users, config } = toldBy(member)
-  if (users === undefined) return config?.has('requirepass') ? config.get('requirepass') === '' : undefined
-  const rules = rulesOf(toldBy(member), 'default')
-  return rules.includes('on') && rules.includes('nopass')
+  return needsNoLogin(toldBy(member))
 }

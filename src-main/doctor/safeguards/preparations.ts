@@ -1,5 +1,5 @@
 import { joinMessages } from '../../shared/message.ts'
-import { backlogEviction } from '../../trib/preflight/successor.ts'
+import { backlogOverLimit } from '../../trib/preflight/successor.ts'
 import type { DeploymentKind, Shard } from '../deployment.ts'
 import type { RemedyStep } from '../finding.ts'
 import type { Member } from '../member.ts'
@@ -24,7 +24,7 @@ export function makeRoom(member: Member, { primary }: Shard): RemedyStep[] {
 }
 
 export function beforeFirstLink({ primary, replicas }: Shard): RemedyStep[] {
-  const lack = replicas.length > 0 && backlogEviction(primary.address, primary.server?.info)
+  const lack = replicas.length > 0 && backlogOverLimit(primary.address, primary.server?.info)
   return lack ? [{ text: joinMessages([lack, doctorMessages.makeRoomForBacklog]), needsDecision: true }] : []
 }
 

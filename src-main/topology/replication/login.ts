@@ -57,3 +57,10 @@ function mayRun(rules: readonly string[], command: string): boolean {
   const last = rules.findLast((rule) => /^[+-]/.test(rule) && [command, ...CATEGORIES].includes(rule.slice(1)))
   return last?.startsWith('+') === true || rules.some((rule) => rule.startsWith('('))
 }
+
+/** Without the users, by `requirepass`. */
+export function needsNoLogin({ users, config }: LoginFacts): boolean | undefined {
+  if (users === undefined) return config?.has('requirepass') ? config.get('requirepass') === '' : undefined
+  const rules = users.get('default')?.split(' ') ?? []
+  return rules.includes('on') && rules.includes('nopass')
+}

@@ -264,7 +264,8 @@ async function freshViews({ loaded }: ClusterView): Promise<LoadedNode[]> {
 async function preflightMembers(plan: OperationPlan, view: ClusterView, request: ChangeRequest): Promise<void> {
   await refuseEndangeredCopies(plan, view.loaded, true)
   await refuseUnsafeReplicaMoves(plan.steps, view.loaded)
-  await refuseUnfitSuccessors(plan, view.loaded, request.settings?.allowsEviction === true)
+  const { onEvent, signal, settings } = request
+  await refuseUnfitSuccessors(plan, view.loaded, { onEvent, signal, allowsEviction: settings?.allowsEviction === true })
   await refuseMovingOntoCopies(plan, view, request)
   await preflightNewPrimaries(plan, view, request)
   const warnings = [

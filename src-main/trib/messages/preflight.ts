@@ -182,10 +182,20 @@ export const preflightMessages = defineMessages('preflight', {
     `      After this move ${primary} would depend on ${replica}, so repair that replica first.`,
   appliesNothing: (replica: string) =>
     `${replica} applies no writes of its primary. If it is under CLIENT PAUSE, end that with CLIENT UNPAUSE.`,
+  needsNoLogin: (node: string, primary: string) =>
+    `Unlike ${primary}, ${node} needs no login, so anyone who can connect to it could read the data. Set a password for its default user first.`,
+  aofWouldSkip: (node: string) =>
+    `${node} would skip the writes of transactions and scripts when it loads its append-only file, because its default user lacks rights.`,
+  commandDiffers: (node: string, primary: string, command: string) =>
+    `Only one of ${node} and ${primary} knows ${command} by that name, and a replica skips the writes that it does not know. Compare their versions and rename-command lines.`,
+  chooseMovesYourself:
+    '      Correct that first. If you accept the risk, make the changes yourself with trib replicate and trib failover.',
+  migrationRunning: (target: string) =>
+    `[ERR] Slots are moving to ${target} by an atomic migration, which a failover would abort. Let it finish first.`,
   sharesFile: (replica: string, other: string) =>
     `${replica} has the same RDB file as ${other}, and would overwrite it with another shard's keys. First give each a directory of its own, as slotscope doctor describes.`,
   backlogTooLarge: (primary: string, free: string, size: string) =>
-    `With its first replica, ${primary} needs ${size} for its backlog (repl-backlog-size), but has only ${free} left before it evicts.`,
+    `With its first replica, ${primary} needs ${size} for its backlog (repl-backlog-size), but has only ${free} left below its maxmemory.`,
   failOverYourself: (replica: string) =>
     `      The plan needs ${replica} to take over. If you accept that risk, back up the primary, promote a replica with trib failover, and run spread again.`,
   shardTooLarge: (replica: string, limit: string, primary: string, size: string) =>

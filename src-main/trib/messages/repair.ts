@@ -167,6 +167,8 @@ export const repairMessages = defineMessages('repair', {
     `Keys and function libraries of ${replica} that may differ at ${primary}: ${count}. They are saved in ${folder}. Clients may have changed or deleted them on purpose, so look at them first: trib restore loads that folder into a spare cluster.`,
   droppedNotSaved: (replica: string, reason: string) =>
     `What ${replica} would drop in its sync could not be saved: ${reason}`,
+  savedOnly: (folder: string, count: number, savedCount: number) =>
+    `${folder} holds ${count} of the ${savedCount} keys and functions that were written to it.`,
   saveByHand:
     'The nodes were not joined. Copy each node’s data directory, then SAVE each that has keys or functions and copy the new file too. Then run trib fix with --skip-backup.',
   savingAll: (replica: string, primary: string) =>

@@ -1,20 +1,29 @@
-import { setTimeout as delay } from 'node:timers/promises'
 import type { Message } from '../../shared/message.ts'
 import type { LoadedNode } from '../cluster-view.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { preflightMessages } from '../messages/preflight.ts'
 import { tribMessages } from '../messages/trib.ts'
+import type { OperationContext } from '../operation/operation-context.ts'
+import { waitFor } from '../operation/wait-joined.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import type { Step } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import { readReplicaLink } from '../replica-link.ts'
+import { runningImports } from '../running-imports.ts'
 import type { TribNode } from '../trib-node.ts'
 import { earlierEviction } from './eviction-settings.ts'
-import { successorFaults } from './replica-sync.ts'
+import { onlyPersistentWarning, weakerPersistenceWarning } from './persistence.ts'
+import { refuseUnsyncedReplica, successorFaults } from './replica-sync.ts'
 import { replicationWarnings } from './replication-faults.ts'
 import { sharingFileWith } from './shared-files.ts'
 import { lackOfRoomAfterSync, lackOfRoomForBacklog } from './successor.ts'
 import { lackOfDisk } from './takes-writes.ts'
+import { weaknessesOf } from './weaker-nodes.ts'
+
+type Waiting = Pick<OperationContext, 'onEvent' | 'signal'>
+type Context = Waiting & { readonly allowsEviction: boolean }
+/** The primary whose keys a member has, by the member's id. */
+type Shards = ReadonlyMap<string, TribNode | undefined>
 
 /** On Redis 6.2, a former primary stays paused for up to 10 s after a planned failover. */
 const STALL_MS = 11_000
@@ -28,9 +37,10 @@ const POLL_MS = 100
 export async function refuseUnfitSuccessors(
   { kind, steps }: Pick<OperationPlan, 'kind' | 'steps'>,
   members: readonly LoadedNode[],
-  allowsEviction: boolean,
+  context: Context,
 ): Promise<void> {
   if (kind !== 'spread' && kind !== 'replicate') return
+  const { allowsEviction } = context
   const [before, after] = [shardsAfter([], members), shardsAfter(steps, members)]
   for (const member of members) {
     const { nodeId } = member.myself
@@ -52,7 +62,36 @@ export async function refuseUnfitSuccessors(
       ({ node, myself }) =>
         node !== primary && [before, after].every((shards) => shards.get(myself.nodeId) === primary),
     )
-    await refuseUnfitRest(staying, primary, allowsEviction)
+    await refuseUnfitRest(staying, primary, context)
+  }
+  if (kind === 'spread' && steps.some((step) => step.do === 'failover')) await refuseRunningImports(members)
+  if (kind === 'spread') await refuseWeakerLayout(steps, members)
+}
+
+async function refuseRunningImports(members: readonly LoadedNode[]): Promise<void> {
+  for (const { node, myself } of members)
+    if (myself.role === 'primary' && (await runningImports(node)).length > 0)
+      throw new TribRefusal('TARGET_REFUSES', [preflightMessages.migrationRunning(node.name)])
+}
+
+/** The user has not chosen these pairs. So what is a warning for `replicate` or `failover` stops a spread. */
+async function refuseWeakerLayout(steps: readonly Step[], members: readonly LoadedNode[]): Promise<void> {
+  const [before, after] = [shardsAfter([], members), shardsAfter(steps, members)]
+  for (const {
+    node,
+    myself: { nodeId },
+  } of members) {
+    const [former, primary] = [before.get(nodeId), after.get(nodeId)]
+    const takesOver = steps.some((step) => step.do === 'failover' && step.nodeId === nodeId)
+    if (primary === undefined || primary === node || (primary === former && !takesOver)) continue
+    const remaining = members.filter(({ myself }) => after.get(myself.nodeId) === former)
+    const weakness = [
+      ...(await weaknessesOf(node, primary)),
+      takesOver ? await weakerPersistenceWarning(primary, node) : undefined,
+      await onlyPersistentWarning(node, remaining),
+    ].find(Boolean)
+    if (weakness)
+      throw new TribRefusal('TARGET_REFUSES', [tribMessages.error(weakness), preflightMessages.chooseMovesYourself])
   }
 }
 
@@ -76,7 +115,7 @@ async function refuseUnfitFor(
 }
 
 /** For each member, the primary that now has the keys which it will have after these steps. */
-function shardsAfter(steps: readonly Step[], members: readonly LoadedNode[]): Map<string, TribNode | undefined> {
+function shardsAfter(steps: readonly Step[], members: readonly LoadedNode[]): Shards {
   const nodes = new Map(members.map(({ myself, node }) => [myself.nodeId, node]))
   const shards = new Map(members.map(({ myself }) => [myself.nodeId, nodes.get(myself.primaryId ?? myself.nodeId)]))
   for (const step of steps) if (step.do === 'replicate') shards.set(step.nodeId, shards.get(step.primaryId))
@@ -87,13 +126,14 @@ function shardsAfter(steps: readonly Step[], members: readonly LoadedNode[]): Ma
 async function refuseUnfitRest(
   staying: readonly LoadedNode[],
   primary: TribNode,
-  allowsEviction: boolean,
+  { allowsEviction, ...waiting }: Context,
 ): Promise<void> {
   for (const { node } of staying.filter(({ myself }) => !myself.flags.has('nofailover'))) {
     const link = await readReplicaLink(node, primary)
     const why = preflightMessages.staysInShard(node.name, primary.name)
-    if (link.state !== 'synced') throw notSynced(link.sentence, why)
-    await refuseStalled(node, primary)
+    if (link.state === 'down') throw notSynced(link.sentence, why)
+    await refuseUnsyncedReplica(node, primary, waiting)
+    await refuseStalled(node, primary, waiting)
     const faults = [...(await successorFaults(node, primary)), await earlierEviction(node, primary)]
     const fault = faults.find((one) => one && !(allowsEviction && one.code === 'TARGET_REFUSES'))
     if (fault) throw new TribRefusal(fault.code, [...fault.parts, why])
@@ -101,15 +141,14 @@ async function refuseUnfitRest(
 }
 
 /** Under CLIENT PAUSE a replica keeps its link and sends acknowledgements, but applies nothing. @throws TribRefusal, ConnectFailure */
-export async function refuseStalled(replica: TribNode, primary: TribNode): Promise<void> {
+export async function refuseStalled(replica: TribNode, primary: TribNode, waiting: Waiting): Promise<void> {
   await refusePaused(replica)
   const applied = async (): Promise<number> => Number((await infoOf(replica, 'replication')).get('slave_repl_offset'))
   const written = Number((await infoOf(primary, 'replication')).get('master_repl_offset'))
   const first = await applied()
-  for (let waitedMs = 0; first < written && (await applied()) === first; waitedMs += POLL_MS) {
-    if (waitedMs >= STALL_MS) throw notSynced(preflightMessages.appliesNothing(replica.name))
-    await delay(POLL_MS)
-  }
+  const isStalled = async (): Promise<boolean> => first < written && (await applied()) === first
+  const lack = preflightMessages.appliesNothing(replica.name)
+  await waitFor(waiting, async () => ((await isStalled()) ? lack : undefined), STALL_MS, POLL_MS)
 }
 
 /** Only Valkey 8.1 and later tell. */

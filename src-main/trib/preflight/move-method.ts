@@ -1,5 +1,5 @@
 import { asciiUpper } from '../../shared/ascii.ts'
-import { replyItems } from '../../resp/reply-value.ts'
+import { lackingCommands } from '../command-calls.ts'
 import { refuseMissingDatabases } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { commonDialect, offeredDialects } from '../mover/atomic/offered-dialect.ts'
@@ -159,10 +159,4 @@ export async function checkCommands({ source, target, targetReplicas }: ComingMo
     if (name !== undefined) return { obstacle: preflightMessages.commandMissing(node.name, asciiUpper(name)) }
   }
   return {}
-}
-
-/** None if this user may not ask. */
-async function lackingCommands(node: TribNode, names: readonly string[]): Promise<string[]> {
-  const infos = replyItems(await node.send(['COMMAND', 'INFO', ...names]))
-  return infos?.length === names.length ? names.filter((_, i) => (replyItems(infos[i]!)?.length ?? 0) === 0) : []
 }

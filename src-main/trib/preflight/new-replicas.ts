@@ -16,6 +16,7 @@ import { replicaPersistenceWarnings } from './persistence.ts'
 import { areAlike, loadsAtReplica, payloadsOf } from './readable.ts'
 import { newLinks } from './replica-moves.ts'
 import { lackOfRoomAfterSync, lackOfRoomForBacklog } from './successor.ts'
+import { weaknessesOf } from './weaker-nodes.ts'
 
 /**
  * Asks whether the nodes that get another primary can hold its data. A replica that lacks one of its databases shuts down during the sync.
@@ -88,7 +89,8 @@ async function weakerCopyWarnings(replica: TribNode, primary: TribNode, isOurCho
       throw new TribRefusal('TARGET_REFUSES', [tribMessages.errorWithAdvice(text, preflightMessages.makeAlike)])
     return [text]
   }
-  if (!isOurChoice) return replicaPersistenceWarnings(primary, replica)
+  if (!isOurChoice)
+    return [...(await weaknessesOf(replica, primary)), ...(await replicaPersistenceWarnings(primary, replica))]
   const unknown =
     own.release && theirs.release ? undefined : preflightMessages.versionsUnknown(replica.name, primary.name)
   return [unknown, ...(await replicaPersistenceWarnings(primary, replica))].filter((text) => text !== undefined)

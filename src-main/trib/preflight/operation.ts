@@ -1,4 +1,5 @@
 import { replicasOf, type ClusterView } from '../cluster-view.ts'
+import { refuseLastCopies } from '../last-copies.ts'
 import { DEFAULT_MOVE_SETTINGS, type MoveSettings } from '../mover/move-settings.ts'
 import { whyAskedForKeys } from '../mover/move-way.ts'
 import { waitForTrim, type Waiting } from '../node-keys.ts'
@@ -97,20 +98,29 @@ export async function preflightOperation(
 export async function recheckMembers(
   past: JournalState,
   direction: 'forward' | 'back',
-  { nodes, settings }: OperationContext,
+  { nodes, settings, onEvent, signal, electableIds = [] }: OperationContext,
 ): Promise<void> {
   const steps = past.header.plan.steps.filter(
     (_, index) => !isBehind(index, direction, past) && (direction === 'forward' || past.begun.has(index)),
   )
-  if (!changesTopology(steps)) return
+  if (!changesTopology(steps) && electableIds.length === 0) return
   const members = await reachable(
     nodes,
     nodes.members.map(({ nodeId }) => nodeId),
   )
   await refuseUnwritableNodesFiles(steps, members)
   if (direction === 'back') return
+  // A replica that has moved has its former shard's keys until it syncs.
+  const keepers = members.filter(({ myself }) => myself.role === 'primary')
+  for (const member of members)
+    if (electableIds.includes(member.myself.nodeId) && !keepers.includes(member))
+      await refuseLastCopies(member, { keepers })
   await refuseUnsafeReplicaMoves(steps, members)
-  await refuseUnfitSuccessors({ kind: past.header.plan.kind, steps }, members, settings.allowsEviction === true)
+  await refuseUnfitSuccessors({ kind: past.header.plan.kind, steps }, members, {
+    onEvent,
+    signal,
+    allowsEviction: settings.allowsEviction === true,
+  })
 }
 
 /** A repair moves slots that are half moved. It has to begin even if the target refuses their keys, in order to turn them round. */

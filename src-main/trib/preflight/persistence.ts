@@ -65,9 +65,18 @@ export async function leavingPersistenceWarnings(
     const staying = members.filter(
       ({ myself }) => (myself.primaryId ?? myself.nodeId) === primaryId && !leavingIds.has(myself.nodeId),
     )
-    const [own, ...others] = await Promise.all([node, ...staying.map((member) => member.node)].map(persistenceOf))
-    if (others.length > 0 && others.every((other) => isWeaker(other, own)))
-      warnings.push(preflightMessages.onlyPersistentNode(node.name, own))
+    const warning = await onlyPersistentWarning(node, staying)
+    if (warning !== undefined) warnings.push(warning)
   }
   return warnings
+}
+
+/** @param remaining the nodes that will have its shard's keys @throws ConnectFailure */
+export async function onlyPersistentWarning(
+  node: TribNode,
+  remaining: readonly LoadedNode[],
+): Promise<Message | undefined> {
+  const [own, ...others] = await Promise.all([node, ...remaining.map((member) => member.node)].map(persistenceOf))
+  const isOnly = others.length > 0 && others.every((other) => isWeaker(other, own))
+  return isOnly ? preflightMessages.onlyPersistentNode(node.name, own) : undefined
 }

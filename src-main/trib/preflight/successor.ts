@@ -122,11 +122,11 @@ export async function lackOfRoomAfterSync(
   return new TribRefusal('TARGET_REFUSES', [tribMessages.errorWithAdvice(lack, advice)])
 }
 
-/** A primary gets a backlog with its first replica, and that counts towards its `maxmemory`. Says so if it would evict keys for it. */
-export function backlogEviction(name: string, info: ReadonlyMap<string, string> | undefined): Message | undefined {
+/** A primary gets a backlog with its first replica, and that counts towards its `maxmemory`. */
+export function backlogOverLimit(name: string, info: ReadonlyMap<string, string> | undefined): Message | undefined {
   const room = roomIn(info)
   const sizeBytes = info?.get('repl_backlog_active') === '0' ? Number(info.get('repl_backlog_size') ?? 0) : 0
-  if (room?.evicts !== true || sizeBytes <= room.freeBytes) return undefined
+  if (room === undefined || sizeBytes <= room.freeBytes) return undefined
   return preflightMessages.backlogTooLarge(name, formatDecimalBytes(room.freeBytes), formatDecimalBytes(sizeBytes))
 }
 
@@ -136,11 +136,12 @@ export async function lackOfRoomForBacklog(
   allowsEviction: boolean,
 ): Promise<TribRefusal | undefined> {
   const info = await infoOf(primary, 'all')
-  const lack = backlogEviction(primary.name, info)
-  if (lack === undefined || allowsEviction) return undefined
-  return new TribRefusal('TARGET_REFUSES', [
-    tribMessages.errorWithAdvice(lack, preflightMessages.wouldEvict(roomIn(info)!.policy)),
-  ])
+  const lack = backlogOverLimit(primary.name, info)
+  if (lack === undefined) return undefined
+  const { evicts, policy } = roomIn(info)!
+  if (evicts && allowsEviction) return undefined
+  const advice = evicts ? preflightMessages.wouldEvict(policy) : preflightMessages.makeRoom
+  return new TribRefusal('TARGET_REFUSES', [tribMessages.errorWithAdvice(lack, advice)])
 }
 
 /** Whether a replica is over its limit by more than a primary that is just as full explains. */

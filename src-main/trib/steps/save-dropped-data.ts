@@ -1,5 +1,10 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import type { Bytes } from '../../shared/bytes.ts'
+import { keyFilesIn, LIBRARY_FILE } from '../backup/backup-folder.ts'
 import { keepAside, keepLibrariesAside, unusedFolder } from '../backup/keep-aside.ts'
+import { batchesOf } from '../backup/key-files.ts'
+import { readLibraryFile } from '../backup/library-file.ts'
 import { notIn } from '../function-libraries.ts'
 import { listedKeys } from '../key-scan.ts'
 import { repairMessages } from '../messages/repair.ts'
@@ -35,12 +40,20 @@ export async function saveDroppedData([replica, primary]: Sync, context: StepCon
         refuseStopped(signal)
         count += (await keepAside(selected[0], keys, folder, 'refuse')).length
       }
+    if (count > 0) await refuseIncomplete(folder, count)
     if (count === 0) onEvent({ kind: 'ok', text: repairMessages.nothingDropped(own, theirs) })
     else onEvent({ kind: 'warning', text: repairMessages.droppedSaved(own, theirs, count, folder) })
   } catch (error) {
     if (!(error instanceof TribRefusal) || error.code === 'CANCELLED') throw error
     throw new TribRefusal('NOT_SYNCED', [repairMessages.droppedNotSaved(own, error.text), repairMessages.saveByHand])
   }
+}
+
+/** Reads the folder as a restore would. */
+async function refuseIncomplete(folder: string, savedCount: number): Promise<void> {
+  let count = existsSync(join(folder, LIBRARY_FILE)) ? readLibraryFile(folder, LIBRARY_FILE).length : 0
+  for (const file of keyFilesIn(folder)) for await (const { keys } of batchesOf(folder, file)) count += keys.length
+  if (count !== savedCount) throw new TribRefusal('NOT_SYNCED', [repairMessages.savedOnly(folder, count, savedCount)])
 }
 
 async function* keysThatMayDiffer(pair: Pair): AsyncGenerator<readonly Bytes[]> {

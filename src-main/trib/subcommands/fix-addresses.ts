@@ -7,12 +7,14 @@ import type { TribListener } from '../event.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { withFoundNodes, type FoundNode, type SearchRequest } from '../join/node-search.ts'
 import { repairMessages } from '../messages/repair.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { endRejoin, openRejoins } from '../operation/open-rejoins.ts'
 import { refuseLoading } from '../preflight/rejoin-copies.ts'
 import { refuseLossyRejoin, syncsWithData, type Risk } from '../preflight/rejoin.ts'
 import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import { fullNodeWarning } from '../preflight/room.ts'
-import { backlogEviction } from '../preflight/successor.ts'
+import { backlogOverLimit } from '../preflight/successor.ts'
+import { missingLogin } from '../preflight/weaker-nodes.ts'
 import { TribRefusal } from '../refusal.ts'
 import { retryWhileLoading } from '../steps/after-loading.ts'
 import { idsRefusingReads } from '../steps/compare-copies.ts'
@@ -82,6 +84,7 @@ export function rejoinMovedNodes(request: RejoinRequest): Promise<Rejoined> {
     refuseLoading(loading)
     const moved = changes.map(({ found }) => found)
     const loaded = [...new Map([...members, ...moved].map((one) => [one.myself.nodeId, one])).values()]
+    await refuseOpenReplicas(loaded)
     const risks = await refuseLossyRejoin(loaded, request.acceptsLoss ? 'all' : [])
     for (const risk of risks) request.onEvent({ kind: 'warning', text: warningOf(risk) })
     for (const text of await fullPrimaryWarnings(loaded)) request.onEvent({ kind: 'warning', text })
@@ -139,6 +142,15 @@ function refuseUnjoinable(members: readonly FoundNode[], changes: readonly Addre
   if (lines.length > 0) throw new TribRefusal('NOT_REPAIRED', [...lines, repairMessages.correctAnnouncement])
 }
 
+/** A pod can come back without its ACL file. */
+async function refuseOpenReplicas(members: readonly FoundNode[]): Promise<void> {
+  for (const member of members) {
+    const primary = primaryAmong(members, member)
+    const lack = primary && (await missingLogin(member.node, primary.node))
+    if (lack) throw new TribRefusal('TARGET_REFUSES', [tribMessages.error(lack)])
+  }
+}
+
 /** A restart also loses settings that were made at run time, such as `masterauth`. */
 async function unlinkedReplicas(members: readonly FoundNode[], { onEvent, signal }: RejoinRequest): Promise<Message[]> {
   const failures = members.map(async (member) => {
@@ -158,7 +170,9 @@ async function fullPrimaryWarnings(members: readonly FoundNode[]): Promise<Messa
   const primaries = members.filter(({ myself }) => myself.role === 'primary')
   return (
     await Promise.all(
-      primaries.map(async ({ node }) => backlogEviction(node.name, await infoOf(node, 'all')) ?? fullNodeWarning(node)),
+      primaries.map(
+        async ({ node }) => backlogOverLimit(node.name, await infoOf(node, 'all')) ?? fullNodeWarning(node),
+      ),
     )
   ).filter((text) => text !== undefined)
 }

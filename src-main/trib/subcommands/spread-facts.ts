@@ -1,10 +1,18 @@
 import { formatAddress } from '../../shared/address.ts'
-import { machineOf, placeOf, unmatchedPlaces, withNeighbors, type NamedNode, type Places } from '../../shared/places.ts'
+import {
+  machineOf,
+  placeOf,
+  unmatchedPlaces,
+  withNeighbors,
+  zonesOfHosts,
+  type NamedNode,
+  type Places,
+} from '../../shared/places.ts'
 import type { ClusterView, LoadedNode } from '../cluster-view.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { tribMessages } from '../messages/trib.ts'
 import { settingOf } from '../node-settings.ts'
-import type { PlacedNode } from '../plan/placement/layout.ts'
+import { nodesOf, type PlacedNode } from '../plan/placement/layout.ts'
 import type { SpreadShard } from '../plan/placement/spread-draft.ts'
 import { replicasToWrite } from '../preflight/takes-writes.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -33,8 +41,10 @@ export async function readShards(view: ClusterView, places: NamedPlaces): Promis
     places.hosts,
     view.loaded.map((one) => named(one, view.loaded)),
   )
-  const shards = await Promise.all(primaries.map((primary) => readShard(primary, view, { ...places, hosts })))
-  const nodes = shards.flatMap(({ primary, replicas }) => [primary, ...replicas])
+  const shards = withZonesOfHosts(
+    await Promise.all(primaries.map((primary) => readShard(primary, view, { ...places, hosts }))),
+  )
+  const nodes = shards.flatMap(nodesOf)
   const zoneless = view.loaded.filter(({ myself }) => nodes.some(({ id, zone }) => id === myself.nodeId && !zone))
   // Such a node may be in any of the zones, so a plan could make things worse.
   if (zoneless.length > 0 && zoneless.length < nodes.length)
@@ -46,6 +56,12 @@ export async function readShards(view: ClusterView, places: NamedPlaces): Promis
 export async function migratesReplicas({ loaded }: ClusterView): Promise<boolean> {
   const settings = await Promise.all(loaded.map(({ node }) => settingOf(node, 'cluster-allow-replica-migration')))
   return settings.some((setting) => setting !== 'no')
+}
+
+function withZonesOfHosts(shards: readonly RunningShard[]): RunningShard[] {
+  const zones = zonesOfHosts(shards.flatMap(nodesOf))
+  const zoned = (node: PlacedNode): PlacedNode => ({ ...node, zone: node.zone ?? zones.get(node.host) })
+  return shards.map((shard) => ({ ...shard, primary: zoned(shard.primary), replicas: shard.replicas.map(zoned) }))
 }
 
 function refuseUnmatched({ loaded, missing }: ClusterView, { hosts, zones }: NamedPlaces): void {

@@ -104,7 +104,7 @@ async function refuseUnfitReplicas(
           ...(settings && { settings }),
         })
       else await refuseUnsyncedReplica(...pair, { onEvent, signal })
-      await refuseStalled(...pair)
+      await refuseStalled(...pair, { onEvent, signal })
     }
 }
 

@@ -74,7 +74,7 @@ export const doctorZh: Translations['doctor'] = {
     `${node} 在不断尝试同步，一旦成功就会丢弃自己的键。请先给它设置一个会失败的登录。已经开始的同步仍会继续：除非该节点的 INFO 显示 loading:1，否则请随即在其主节点上执行 CLIENT KILL TYPE replica 来中止。请立即备份该节点；主节点的 INFO 仍列出它时，不要做任何修复。`,
   closeReplicaFirst: (nodes) =>
     `与主节点不同，${nodes} 无需登录，任何能连接的人都可以读取其中的数据和 masterauth。请先为那里的 default 用户设置密码，并用 CLIENT KILL USER default 断开已有连接。`,
-  makeRoomForBacklog: '除非可以接受这些键被淘汰，否则请在副本连接之前调高它的 maxmemory。',
+  makeRoomForBacklog: '请在副本连接之前调高它的 maxmemory，否则它会淘汰键或拒绝写入。',
   mayExit: (nodes) =>
     `下一步会让每个节点写入 nodes.conf，写不了的节点会退出并丢失所有未保存的键。${nodes} 曾保存失败。请等 CLUSTER SAVECONFIG 在这些节点上返回 OK 之后再继续。`,
   copyBeforeStart: '服务器恢复后，副本会复制其主节点，即使主节点为空或数据更旧，因此请先完成备份。',

@@ -116,10 +116,17 @@ export const preflightZh: Translations['preflight'] = {
   staysInShard: (replica, primary) => `      移动之后 ${primary} 将依赖 ${replica}，请先修复该副本。`,
   appliesNothing: (replica) =>
     `${replica} 没有应用主节点的写入。如果它处于 CLIENT PAUSE 状态，请用 CLIENT UNPAUSE 解除。`,
+  needsNoLogin: (node, primary) =>
+    `与 ${primary} 不同，${node} 无需登录，任何能连接它的人都能读取数据。请先为它的 default 用户设置密码。`,
+  aofWouldSkip: (node) => `${node} 的 default 用户权限不足，加载 AOF 文件时会跳过事务和脚本中的写入。`,
+  commandDiffers: (node, primary, command) =>
+    `${node} 和 ${primary} 中只有一个认识名为 ${command} 的命令，而副本会跳过不认识的写入。请比较它们的版本和 rename-command 配置。`,
+  chooseMovesYourself: '      请先纠正该问题。如果接受这一风险，请用 trib replicate 和 trib failover 自行调整。',
+  migrationRunning: (target) => `槽正在原子迁移到 ${target}，故障转移会中止该迁移。请先等它完成。`,
   sharesFile: (replica, other) =>
     `${replica} 与 ${other} 使用同一个 RDB 文件，会用另一个分片的键覆盖它。请先按 slotscope doctor 的说明为它们分别设置目录。`,
   backlogTooLarge: (primary, free, size) =>
-    `有了第一个副本后，${primary} 的复制积压缓冲区（repl-backlog-size）需要 ${size}，但它在开始淘汰键之前只剩 ${free}。`,
+    `有了第一个副本后，${primary} 的复制积压缓冲区（repl-backlog-size）需要 ${size}，但它距离 maxmemory 只剩 ${free}。`,
   failOverYourself: (replica) =>
     `      该计划需要 ${replica} 接替主节点。如果接受这一风险，请先备份主节点，用 trib failover 提升副本，再重新运行 spread。`,
   shardTooLarge: (replica, limit, primary, size) =>

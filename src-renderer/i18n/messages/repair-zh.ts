@@ -127,6 +127,7 @@ export const repairZh: Translations['repair'] = {
   droppedSaved: (replica, primary, count, folder) =>
     `${replica} 上可能与 ${primary} 不同的键和函数库：${count} 个，已保存到 ${folder}。客户端可能是有意修改或删除的，请先检查：可用 trib restore 把该目录载入备用集群。`,
   droppedNotSaved: (replica, reason) => `无法保存 ${replica} 在同步时将丢弃的数据：${reason}`,
+  savedOnly: (folder, count, savedCount) => `写入 ${folder} 的 ${savedCount} 个键和函数中只读回 ${count} 个。`,
   saveByHand:
     '节点未重新加入。请先复制每个节点的数据目录，再对有键或函数的节点执行 SAVE 并复制新文件，然后带 --skip-backup 运行 trib fix。',
   savingAll: (replica, primary) => `比较可能导致 ${primary} 淘汰键，因此正在保存 ${replica} 的所有键…`,

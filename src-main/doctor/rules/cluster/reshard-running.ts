@@ -23,7 +23,7 @@ const MIN_FAILED_MIGRATES = 3
 export const reshardRunning: Rule = {
   name: 'reshard-running',
   reference: {
-    finds: `Slots or keys moved while the doctor watched, an atomic migration or a \`trib\` operation is running, or a client that is still connected moved keys of an open slot in the last ${MAX_IDLE_SECONDS} s. It is a warning if nothing moved and MIGRATE has failed ${MIN_FAILED_MIGRATES} times or more.`,
+    finds: `Slots or keys moved while the doctor watched, an atomic migration or a \`trib\` operation is running, or a client that is still connected moved keys of an open slot in the last ${MAX_IDLE_SECONDS} s. It is a warning if nothing moved and MIGRATE has failed ${MIN_FAILED_MIGRATES} times or more, or that client has only listed keys.`,
     remedy:
       'None. Open slots, uneven slots, differing views and diverged replicas are not reported meanwhile in any shard, and most remedies for warnings wait.',
   },
@@ -50,9 +50,18 @@ function inCluster({ servers, members, source }: Cluster): Problem[] {
       cause: isReshard ? clusterRuleMessages.reshardingCause : clusterRuleMessages.tribRunningCause,
       evidence: [...quoteSome(moving, signsOfMoves), ...marked.flatMap(tribMarks).slice(0, 1)],
       remedy: [],
+      ...(marked.length === 0 &&
+        moving.every(mayBeInspected) && { severity: 'warning', cause: clusterRuleMessages.mayBeInspected }),
       ...(moving.length > 0 && moving.every(mayBeStuck) && whenStuck(moving)),
     },
   ]
+}
+
+/** People list the keys of an open slot too. */
+function mayBeInspected(server: ServerSnapshot): boolean {
+  return (
+    signsOfMoves({ ...server, clients: server.clients?.filter((row) => row.get('cmd') === 'migrate') }).length === 0
+  )
 }
 
 function mayBeStuck(server: ServerSnapshot): boolean {

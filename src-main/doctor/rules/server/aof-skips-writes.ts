@@ -1,24 +1,16 @@
-import { versionNumber } from '../../../client/server-facts.ts'
+import { wouldSkipWrites } from '../../../topology/replication/aof-rights.ts'
 import { numberAt } from '../../fields.ts'
 import type { Problem } from '../../finding.ts'
 import { recentEvents } from '../../logs/log-events.ts'
 import { serverRuleMessages } from '../../messages/server.ts'
 import type { Rule } from '../../rule.ts'
-import type { ServerSnapshot } from '../../snapshot.ts'
-import { rulesOf, userLine } from '../replication/helpers/users.ts'
+import { userLine } from '../replication/helpers/users.ts'
 import { type Logged, quoteLogged, withEvents } from './helpers/logged.ts'
 import { nodeList } from './helpers/node-list.ts'
 import { persistenceAt } from './helpers/persistence.ts'
 import { addressesOf, isReplica } from './helpers/servers.ts'
 
 const SKIPPED = 'unexpected_error_replies'
-/** The fixes are redis#14545 and valkey#3984. */
-const FIRST_AFFECTED = 7_000_000
-const FIXED_REDIS = 8_006_000
-const FIXED_VALKEY = 9_001_002
-/** Any other denial may matter: a transaction in the file has SELECT too, and @dangerous has SORT and RESTORE. */
-const NOT_IN_AOF =
-  /^-(@admin|@pubsub|@read|acl|client|cluster|config|debug|keys|module|monitor|replicaof|shutdown|slaveof)(\||$)/
 
 export const aofSkipsWrites: Rule = {
   name: 'aof-skips-writes',
@@ -34,17 +26,6 @@ export const aofSkipsWrites: Rule = {
     )
     return [...Map.groupBy(found, hasSkipped)].map(([isPast, group]) => problemOf(group, isPast))
   },
-}
-
-/** These versions check the commands of a transaction in an append-only file against the rights of `default`. */
-export function wouldSkipWrites(server: ServerSnapshot): boolean {
-  const { info, users } = server
-  const [redis = 0, valkey] = ['redis_version', 'valkey_version'].map((name) => versionNumber(info?.get(name)))
-  const isAffected = valkey === undefined ? redis >= FIRST_AFFECTED && redis < FIXED_REDIS : valkey < FIXED_VALKEY
-  if (!isAffected || !users?.has('default') || info?.get('server_name') === 'slotscope') return false
-  const rules = rulesOf(server, 'default').join(' ').replace(/ \(.*/, '').split(' ')
-  const isLimit = (rule: string): boolean => /^(-|db=|resetdbs)/.test(rule) && !NOT_IN_AOF.test(rule)
-  return !rules.includes('~*') || !rules.includes('+@all') || rules.some(isLimit)
 }
 
 function hasSkipped({ server, events }: Logged): boolean {

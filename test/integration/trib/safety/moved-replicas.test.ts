@@ -116,6 +116,8 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
         expect(await problems(`${line} --yes`), line).toContain('for its backlog')
         expect(await problems(`${line} --dry-run --allow-eviction`), line).toBe('')
       }
+      await bare.call('config', 'set', 'maxmemory-policy', 'noeviction')
+      expect(await problems(`spread --yes --allow-eviction ${bare.address}`)).toContain('for its backlog')
     })
 
     it.runIf(kind === 'redis-8.8')('replaces no primary whose vectors it may lack', async () => {
@@ -123,6 +125,40 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       await first.call('vadd', '{b}v', 'values', 2, 1, 2, 'e')
       await second.call('vadd', '{c}v', 'values', 2, 1, 2, 'e')
       expect(await problems(`spread --yes ${first.address}`)).toContain('have sent VADD')
+    })
+
+    it('is given no shard by spread if it needs no login, and takes no shard’s only persistence away', async () => {
+      const { nodes, address } = await unspread(kind)
+      await Promise.all(nodes.map((node) => node.call('config', 'set', 'save', node === nodes[1] ? '3600 1' : '')))
+      await atAll(nodes, 'config set appendonly no')
+      expect(await problems(`spread --yes ${address}`)).toContain('make the changes yourself')
+      await nodes[1].call('config', 'set', 'save', '')
+      expect(await problems(`spread --dry-run ${address}`)).toBe('')
+      await atAll(nodes, 'acl setuser admin on >pw ~* &* +@all')
+      await atAll(nodes.slice(2), 'acl setuser default >pw')
+      expect(await problems(`spread --yes --user admin -a pw ${address}`)).toContain(
+        `${nodes[1].address} needs no login`,
+      )
+    })
+
+    it.runIf(kind === 'redis-server')(
+      'is given no shard by spread if its append-only file would skip writes',
+      async () => {
+        const { nodes, address } = await unspread(kind)
+        await atAll(nodes, 'config set appendonly yes')
+        await nodes[1].call('acl', 'setuser', 'default', '-set')
+        expect(await problems(`spread --yes ${address}`)).toContain(`${nodes[1].address} would skip the writes`)
+      },
+    )
+
+    it.skipIf(kind === 'redis-8.8')('stops a resume while it has the last copy of its former shard', async () => {
+      const { nodes, request } = await unspread(kind)
+      await atAll(nodes, 'config set repl-diskless-sync yes')
+      await atAll(nodes, 'config set repl-diskless-sync-delay 100')
+      const change = { kind: 'replicate', nodeId: await idOf(nodes[1]), primaryId: await idOf(nodes[2]) } as const
+      const operationId = await stopAfter('replicate', request, (stopping) => makeChange(change, stopping))
+      await nodes[0].call('flushall')
+      await expect(resumeOperation(operationId, request)).rejects.toThrow('may be the only copies')
     })
 
     it('stays if it cannot save', async () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { wouldSkipWrites } from '../../../../src-main/doctor/rules/server/aof-skips-writes.ts'
+import { wouldSkipWrites } from '../../../../src-main/topology/replication/aof-rights.ts'
 import { unsyncedWinners } from '../../../../src-main/doctor/placement.ts'
 import { findingsOf, server, snapshot } from '../../../tools/support/snapshots.ts'
 import { idOf, info, nodes, read, REDIS_CONF, SENTINEL_CONF } from '../text/samples.ts'
