@@ -61,6 +61,7 @@ const server = v.object({
   ),
   ...sample,
   viewSource: v.optional(v.picklist(['nodes.conf', 'shards'])),
+  hasUncoveredSlots: v.optional(v.boolean()),
   isViewPartial: v.optional(v.boolean()),
   shardIds: someFields,
   nodeZones: someFields,

@@ -45,6 +45,8 @@ export interface ServerSnapshot extends Sample {
   readonly viewSource?: 'nodes.conf' | 'shards' | undefined
   /** Pasted text shows only some lines of the view, so a node or slot that it lacks may well be there. */
   readonly isViewPartial?: boolean | undefined
+  /** `redis-cli --cluster check` has said so. */
+  readonly hasUncoveredSlots?: boolean | undefined
   /** Pasted INFO may have lost lines. `deploymentOf` sets it. */
   readonly isPasted?: boolean | undefined
   /** By node id, from nodes.conf or CLUSTER SHARDS. */

@@ -77,6 +77,7 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
     'Check what answers at this address. If another node named it, give the doctor the address at which you reach it.',
 
   uncovered: (count: number) => `No primary serves ${plural(count, 'slot')}.`,
+  uncoveredInCheck: 'Their primary is down, or redis-cli could not reach it, or they have none.',
   uncoveredInText: (count: number) => `The text names no primary for ${plural(count, 'slot')}; it may be incomplete.`,
   noImpactIfPartial: 'None if lines were left out. Otherwise commands fail with CLUSTERDOWN.',
   uncoveredCause:

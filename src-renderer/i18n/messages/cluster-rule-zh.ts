@@ -64,6 +64,7 @@ export const clusterRuleZh: Translations['clusterRule'] = {
   otherRemedy: '请检查该地址上应答的是什么。如果该地址来自其他节点，请把你能连上它的地址提供给诊断。',
 
   uncovered: (count) => `有 ${count} 个槽没有主节点负责。`,
+  uncoveredInCheck: '这些槽的主节点已宕机、redis-cli 无法连接它，或者它们没有主节点。',
   uncoveredInText: (count) => `文本中有 ${count} 个槽没有主节点；文本可能不完整。`,
   noImpactIfPartial: '如果只是省略了部分行，则没有影响。否则命令会以 CLUSTERDOWN 失败。',
   uncoveredCause: '主节点被遗忘或重置、执行了 CLUSTER DELSLOTS，或集群创建中途停止时，槽会失去所属节点。',

@@ -28,7 +28,7 @@ describeKinds((kind) => {
     expect(await syncFrom(primary)).toBe(true)
   })
 
-  it('warns of a reshard whose MIGRATE keeps failing', async () => {
+  it('warns of a reshard that only lists keys, or whose MIGRATE keeps failing', async () => {
     const [source, target] = (await startCluster(kind, { replicaCount: 0, timeoutMs: 15_000 })).nodes
     await target.call('cluster', 'setslot', 3300, 'importing', await idOf(source))
     await source.call('cluster', 'setslot', 3300, 'migrating', await idOf(target))
@@ -37,6 +37,9 @@ describeKinds((kind) => {
       (await diagnoseLive([at(source)], QUICKLY)).find(({ rule }) => rule === 'reshard-running').severity
     await copy()
     expect(await severity()).toBe('info')
+    await source.call('cluster', 'getkeysinslot', 3300, 1)
+    // Redis 6.2 does not name a client's subcommand.
+    if (kind !== 'redis-6.2') expect(await severity()).toBe('warning')
     for (let i = 0; i < 3; i++) await expect(copy()).rejects.toThrow('BUSYKEY')
     expect(await severity()).toBe('warning')
   })

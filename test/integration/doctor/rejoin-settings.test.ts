@@ -33,6 +33,16 @@ describePods((story) => {
     await untilHealthy(pods)
   })
 
+  story('fix links no replica that has come back without its password', async (pods, cluster) => {
+    await moveAll(cluster, () => [])
+    for (const pod of pods) await pod.call('ACL', 'SETUSER', 'admin', 'on', '>pw', '~*', '&*', '+@all')
+    await pods[2].call('ACL', 'SETUSER', 'default', '>pw')
+    expect(await fix(pods, '--user', 'admin', '-a', 'pw')).toEqual({
+      code: 1,
+      text: expect.stringContaining('needs no login'),
+    })
+  })
+
   story('fix fails if a replica gets no link after the nodes have joined', async (pods, cluster) => {
     await moveAll(cluster, () => ['--masterauth', 'outdated'])
     expect(await fix(pods)).toEqual({ code: 1, text: expect.stringContaining('masterauth') })

@@ -12,6 +12,20 @@ async function found(text: string): Promise<string[]> {
   return findingsOf(await read(text)).map(({ severity, rule }) => `${severity} ${rule}`)
 }
 
+it('takes the word of --cluster check that slots are not covered', async () => {
+  const check = [
+    '>>> Performing Cluster Check (using node 10.0.0.1:6379)',
+    `M: ${idOf(1)} 10.0.0.1:6379`,
+    '   slots:[0-5460] (5461 slots) master',
+    `M: ${idOf(2)} 10.0.0.2:6379`,
+    '   slots:[5461-10922] (5462 slots) master',
+    '>>> Check for open slots...',
+    '',
+  ].join('\n')
+  expect(await found(check)).toContain('warning slots-uncovered')
+  expect(await found(`${check}[ERR] Not all 16384 slots are covered by nodes.`)).toContain('error slots-uncovered')
+})
+
 describe('cited log lines', () => {
   it.each([
     '"%"',

@@ -55,13 +55,16 @@ function inCluster(cluster: Cluster, deployment: Deployment): Problem[] {
     ((isLessThanShard || hasFailedShard(cluster)) && !isExcerpt(cluster))
   )
     return [problem]
+  const remedy = [{ text: clusterRuleMessages.giveAllViews }]
+  if (cluster.servers.some(({ hasUncoveredSlots }) => hasUncoveredSlots))
+    return [{ ...problem, cause: clusterRuleMessages.uncoveredInCheck, remedy }]
   return [
     {
       ...problem,
       severity: isExcerpt(cluster) ? 'info' : 'warning',
       summary: clusterRuleMessages.uncoveredInText(count),
       impact: clusterRuleMessages.noImpactIfPartial,
-      remedy: [{ text: clusterRuleMessages.giveAllViews }],
+      remedy,
     },
   ]
 }

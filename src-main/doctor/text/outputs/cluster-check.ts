@@ -42,8 +42,13 @@ export function readClusterCheck(lines: readonly Line[], start: number): Output 
     else if (!CONCLUSION.test(text)) break
   }
   if (nodes.size === 0) return undefined
-  const isViewPartial = !lines.slice(start, end).some(({ text }) => text.startsWith('Check for open'))
-  const facts = { view: viewOf(nodes, open.flat()), viewSource: 'shards', isViewPartial } as const
+  const says = (words: string): boolean => lines.slice(start, end).some(({ text }) => text.startsWith(words))
+  const facts = {
+    view: viewOf(nodes, open.flat()),
+    viewSource: 'shards',
+    isViewPartial: !says('Check for open'),
+    hasUncoveredSlots: says('[ERR] Not all'),
+  } as const
   return { kind: '--cluster check', facts, askedAt: parseAddress(seed ?? ''), unread, end }
 }
 

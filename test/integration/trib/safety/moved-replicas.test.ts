@@ -1,9 +1,13 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { english } from '../../../../src-main/shared/message.ts'
 import { makeChange, resumeOperation, rollBackOperation, type TribEvent } from '../../../../src-main/trib/api.ts'
+import { weaknessesOf } from '../../../../src-main/trib/preflight/weaker-nodes.ts'
+import { connectAll } from '../../../../src-main/trib/trib-node.ts'
 import { diagnoseLive } from '../../../tools/support/doctor.ts'
+import { freePorts } from '../../../tools/support/free-ports.ts'
+import { startNode } from '../../../tools/support/redis-nodes.ts'
 import { variants } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
 import { temporaryFolder, trib } from '../../../unit/trib/command-line/paper-trib.ts'
@@ -159,6 +163,39 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       const operationId = await stopAfter('replicate', request, (stopping) => makeChange(change, stopping))
       await nodes[0].call('flushall')
       await expect(resumeOperation(operationId, request)).rejects.toThrow('may be the only copies')
+    })
+
+    it('is told apart from a node that has renamed a write', async () => {
+      const ports = await freePorts(2)
+      for (const [at, args] of [[], ['--rename-command', 'HSET', 'other']].entries()) {
+        const server = await startNode(kind, ports[at], args)
+        onTestFinished(() => server.stop('SIGKILL'))
+      }
+      const [plain, renamed] = await connectAll(
+        ports.map((port) => ({ host: '127.0.0.1', port })),
+        {},
+      )
+      onTestFinished(() => [plain, renamed].forEach((node) => node.close()))
+      expect(await weaknessesOf(renamed, renamed)).toEqual([])
+      for (const [node, primary] of [
+        [plain, renamed],
+        [renamed, plain],
+      ])
+        expect((await weaknessesOf(node, primary)).map(english).join()).toContain('HSET')
+    })
+
+    it('is in the zone of its host', async () => {
+      const { nodes, address } = await unspread(kind)
+      const zones = [0, 2, 4].map((at) => `--zone z${at}=${nodes[at].address}`)
+      expect(await problems(`spread --dry-run ${zones.join(' ')} ${address}`)).toBe('')
+    })
+
+    it.runIf(kind === 'valkey-9')('replaces no primary during an atomic migration', async () => {
+      const [[source], [target]] = await placedCluster(kind, '23 23 43')
+      await source.call('config', 'set', 'rdb-key-save-delay', 5_000_000)
+      await source.call('cluster', 'migrateslots', 'slotsrange', 0, 5000, 'node', await idOf(target))
+      await until('it has begun', async () => ((await target.call('cluster', 'getslotmigrations')) as []).length > 0)
+      expect(await problems(`spread --yes ${source.address}`)).toContain('a failover would abort')
     })
 
     it('stays if it cannot save', async () => {
