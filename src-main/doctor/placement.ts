@@ -1,4 +1,4 @@
-import { parseAddress } from '../shared/address.ts'
+import { isLoopback, parseAddress } from '../shared/address.ts'
 import { machineOf, placeOf, unmatchedPlaces, withNeighbors, zonesOfHosts, type NamedNode } from '../shared/places.ts'
 import type { Message } from '../shared/message.ts'
 import type { Placed, PlacedNode, PlacedShard } from '../trib/plan/placement/layout.ts'
@@ -126,11 +126,14 @@ function locator({ hosts, zones, servers, members }: Deployment): Locate {
     )
   const listedZones = new Map(servers.flatMap(({ nodeZones }) => [...(nodeZones ?? [])]))
   const ipsByName = new Map(servers.flatMap(({ address, hostIp }) => (hostIp ? [[hostOf(address), hostIp]] : [])))
+  const isRemote = [...members.values()].some(({ address }) => !isLoopback(hostOf(address) ?? 'localhost'))
   return (named, server) => {
     const node = { ...named, ip: named.ip ?? ipsByName.get(hostOf(named.address)) }
+    const host = machineOf(machines, node)
     return {
       ip: node.ip,
-      host: machineOf(machines, node),
+      // A prompt or a port forward shows a loopback address on any of the hosts.
+      host: isRemote && !node.ip && isLoopback(host ?? '') ? undefined : host,
       zone: [
         placeOf(zones, node),
         server?.info?.get('availability_zone'),

@@ -8,6 +8,7 @@ import type { Finding } from './finding.ts'
 import type { Member } from './member.ts'
 import { placementMessages } from './messages/placement.ts'
 import { placementOf, unsyncedWinners, type Placement, type WatchedShard } from './placement.ts'
+import { separateClusters } from './rules/cluster/helpers/clusters.ts'
 import { keyCountOf, openSlotsOf } from './rules/cluster/helpers/members.ts'
 import { nodeList } from './rules/server/helpers/node-list.ts'
 import { assumptions, coverageSetting, FULL_COVERAGE, withDoubts } from './what-if-assumptions.ts'
@@ -26,6 +27,8 @@ type EffectOf = (domain: FailureDomain, hit: readonly WatchedShard[]) => Effect
 
 /** For each host and zone, what happens if it fails. */
 export function whatIf(deployment: Deployment, findings: readonly Finding[] = []): WhatIf {
+  const apart = separateClusters(deployment)
+  if (apart.length > 0) return { failures: [], notes: [placementMessages.severalClusters(nodeList(apart))] }
   const placement = placementOf(deployment)
   if (placement.shards.length === 0) return { failures: [], notes: [] }
   const failureOf = failureOfDomain(deployment, placement)

@@ -39,6 +39,10 @@ export const placementMessages = defineMessages('placement', {
     'A server has refused CONFIG. The sentinels are assumed to be able to send it: if it is renamed or disabled for them too, no failover succeeds.',
   assumedRights: 'The sentinels are assumed to have the rights to ask each other for votes and to promote a replica.',
   assumedLogin: 'The sentinels are assumed to have the servers’ present password. Only their sentinel.conf shows it.',
+  severalClusters: (nodes: string) => `${nodes} are in separate clusters, so hosts and zones were not checked.`,
+  severalClustersImpact: 'None, unless clients take them for one cluster.',
+  noCommonNode: 'Their views have slots in common, but no node.',
+  oneClusterOnly: 'Run the doctor on each cluster alone.',
   hostUnknown: (count: number) =>
     `The host of ${plural(count, 'node')} is unknown. Such nodes are assumed to run elsewhere.`,
   zoneUnknown: (count: number) =>

@@ -47,6 +47,25 @@ const found = (evidence: Snapshot) => findingsOf(evidence, [failureDomain])
 const NEVER_SYNCED = { master_link_down_since_seconds: -1 }
 
 describe('what if a host fails', () => {
+  it('does not add up the votes of two clusters', () => {
+    const view = [
+      `${'a'.repeat(40)} x:1@1 myself,master - 0 0 1 connected 0-99`,
+      `${'b'.repeat(40)} y:1@1 master - 0 0 2 connected 100-16383`,
+    ]
+    const evidence = cluster('ab ac bc', { 'x:1': { view } })
+    expect(failure(evidence)).toBeUndefined()
+    expect(findingsOf(evidence)).toContainEqual(
+      expect.objectContaining({ rule: 'several-clusters', severity: 'warning' }),
+    )
+  })
+
+  it('takes a loopback prompt for no host of its own', () => {
+    const [sentinel] = watched('aac', 2).servers
+    const { failures, notes } = whatIf(deploymentOf(snapshot([{ ...sentinel, address: '127.0.0.1:30' }])))
+    expect(failures.map(({ name }) => name)).toEqual(['a', 'b', 'c'])
+    expect(notes.map(english).join()).toContain('The host of 1 node is unknown')
+  })
+
   it.each([
     ['ab bc ca', 'none', true, 0],
     ['ab ac bc cb', 'total', false, 0],

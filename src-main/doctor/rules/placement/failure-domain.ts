@@ -10,6 +10,7 @@ import type { Problem, RemedyStep } from '../../finding.ts'
 import { placementMessages } from '../../messages/placement.ts'
 import { placementOf, type PlacedServer, type Placement, type WatchedShard } from '../../placement.ts'
 import type { Rule } from '../../rule.ts'
+import { separateClusters } from '../cluster/helpers/clusters.ts'
 import { noMajority } from '../cluster/no-majority.ts'
 import { primaryDown } from '../cluster/primary-down.ts'
 import { nodeList } from '../server/helpers/node-list.ts'
@@ -44,6 +45,7 @@ export const failureDomain: Rule = {
     'no-replica',
   ],
   check(deployment) {
+    if (separateClusters(deployment).length > 0) return []
     const placement = placementOf(deployment)
     const domains = domainsOf(placement.nodes)
     if (domains.length === 1 && isLoopback(domains[0]!.name)) return []

@@ -25,7 +25,7 @@ export const memoryFull: Rule = {
   name: 'memory-full',
   reference: {
     finds:
-      'A node that uses 90% of `maxmemory`. It is an error if a primary refuses writes: it has nothing to evict, and is over the limit, or within 2% or 1 MB of it after OOM replies. For a replica or a node that can evict at least 5% of its keys it is only information.',
+      'A node that uses 90% of `maxmemory`, or replies with OOM. It is an error if a primary refuses writes: it has nothing to evict, and is over the limit, or within 2% or 1 MB of it after OOM replies. For a replica or a node that can evict at least 5% of its keys it is only information.',
     remedy: 'Raise `maxmemory`, on the replicas first, or store less on the node.',
   },
   backup: 'needless',
@@ -36,7 +36,7 @@ export const memoryFull: Rule = {
 function problemAt(server: ServerSnapshot, deployment: Deployment): Problem | undefined {
   const room = roomIn(server.info)
   const share = room === undefined ? 0 : usedBytesOf(room) / room.limitBytes
-  if (room === undefined || !(share >= NEARLY_FULL_SHARE)) return undefined
+  if (room === undefined || !(share >= NEARLY_FULL_SHARE || isReplyingWith(server, 'OOM'))) return undefined
   const { address } = server
   const limit = formatBytes(room.limitBytes)
   const found = {

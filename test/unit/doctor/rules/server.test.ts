@@ -21,6 +21,12 @@ describe('a server', () => {
       'info memory-full',
       { ...FULL, maxmemory_policy: 'volatile-lru', db3: 'keys=9,expires=4' },
     ],
+    [
+      'that refuses large writes',
+      'error memory-full',
+      { ...FULL, used_memory: 6e8, errorstat_OOM: 'count=2' },
+      earlier({ errorstat_OOM: 'count=1' }),
+    ],
     ['full with unknown keys', 'info memory-full', { ...FULL, maxmemory_policy: 'volatile-lru' }],
     ['with a damaged number', '', { ...FULL, maxmemory: 'x' }],
     ['that cannot save', 'error save-failed', UNSAVED],

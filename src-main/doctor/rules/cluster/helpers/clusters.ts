@@ -1,4 +1,5 @@
-import { type SlotRange, uncoveredRanges } from '../../../../shared/slots.ts'
+import { SLOT_COUNT } from '../../../../shared/key-slot.ts'
+import { countSlots, type SlotRange, uncoveredRanges } from '../../../../shared/slots.ts'
 import type { Deployment, Shard } from '../../../deployment.ts'
 import { numberAt } from '../../../fields.ts'
 import type { Member } from '../../../member.ts'
@@ -19,6 +20,15 @@ const known = new WeakMap<Deployment, Cluster[]>()
 export function clustersOf(deployment: Deployment): Cluster[] {
   if (!known.has(deployment)) known.set(deployment, split(deployment))
   return known.get(deployment)!
+}
+
+/** One node of each, if the evidence is of several clusters. Excerpts of one have no slot in common. */
+export function separateClusters(deployment: Deployment): Member[] {
+  const whole = clustersOf(deployment).filter(({ members, serving }) => members.size > 1 && serving.length > 0)
+  const counts = whole.map(({ members }) => SLOT_COUNT - countSlots(gapsOf(members.values())))
+  return counts.reduce((sum, count) => sum + count, 0) > SLOT_COUNT
+    ? whole.map(({ serving }) => serving[0]!.primary)
+    : []
 }
 
 function split({ source, members }: Deployment): Cluster[] {

@@ -31,7 +31,9 @@ export function keyspaceCount(
 
 /** The `maxmemory` that remedies give a full node. */
 export function raisedLimitBytes(room: Room): number {
-  return usedBytesOf(room) * GROWTH_FACTOR
+  const usedBytes = usedBytesOf(room)
+  // Large writes are refused well below the limit.
+  return (usedBytes < room.limitBytes * NEARLY_FULL_SHARE ? room.limitBytes : usedBytes) * GROWTH_FACTOR
 }
 
 /** What counts against `maxmemory`. */
