@@ -8,6 +8,7 @@ import { keyLook } from './key-look.ts'
 import { listedKeys } from './key-scan.ts'
 import { repairMessages } from './messages/repair.ts'
 import { valueTexts } from './mover/value-texts.ts'
+import { readNodeKeys } from './node-keys.ts'
 import { settingOf } from './node-settings.ts'
 import { hasKeyPatterns } from './preflight/key-rights.ts'
 import { roomAt } from './preflight/room.ts'
@@ -69,6 +70,8 @@ export async function librariesOfBoth(pair: Pair): Promise<[Libraries, Libraries
 /** The two nodes in each database in which either has keys. @throws TribRefusal, ConnectFailure */
 export async function* readableDatabases(pair: Pair): AsyncGenerator<Pair> {
   for (const node of pair) if (await hasKeyPatterns(node)) throw unreadable(repairMessages.keysNotAllowed(node.name))
+  const { hiddenCount } = await readNodeKeys(pair[0], (await pair[0].view()).myself)
+  if (hiddenCount > 0) throw unreadable(repairMessages.keysHidden(pair[0].name, hiddenCount))
   const sizes = (await Promise.all(pair.map(databaseSizes))).flat()
   for (const database of new Set(sizes.map((size) => size.database))) {
     const selected: Pair = [await pair[0].inDatabase(database), await pair[1].inDatabase(database)]

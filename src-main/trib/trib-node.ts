@@ -76,6 +76,18 @@ export class TribNode {
     return this.access.credentials?.password !== undefined
   }
 
+  /** Tries it on another connection. @throws ConnectFailure */
+  async answersWithoutLogin(): Promise<boolean> {
+    try {
+      const visitor = await TribNode.connect(this.address, { ...this.access, credentials: undefined })
+      const reply = await visitor.send(['PING']).finally(() => visitor.close())
+      return reply.type !== 'error' || !reply.message.startsWith('NOAUTH')
+    } catch (error) {
+      if (error instanceof ConnectFailure && error.reason === 'no-auth') return false
+      throw error
+    }
+  }
+
   /** Tells a listener of everything that is sent to this node from now on, also over its further connections. */
   tellSent(listener: SentListener | undefined): void {
     this.onSent = listener

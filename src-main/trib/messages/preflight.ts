@@ -192,6 +192,10 @@ export const preflightMessages = defineMessages('preflight', {
     '      Correct that first. If you accept the risk, make the changes yourself with trib replicate and trib failover.',
   migrationRunning: (target: string) =>
     `[ERR] Slots are moving to ${target} by an atomic migration, which a failover would abort. Let it finish first.`,
+  notCompared: (node: string, command: string) =>
+    `${node} refuses ${command}, so it is not known whether the data would be as safe after this change.`,
+  settingsDiffer: (node: string, other: string, names: string) =>
+    `These settings differ between ${node} and ${other}, whose place it could take: ${names}.`,
   sharesFile: (replica: string, other: string) =>
     `${replica} has the same RDB file as ${other}, and would overwrite it with another shard's keys. First give each a directory of its own, as slotscope doctor describes.`,
   backlogTooLarge: (primary: string, free: string, size: string) =>
@@ -261,8 +265,6 @@ export const preflightMessages = defineMessages('preflight', {
   maySkipWrites: (replica: string, primary: string) =>
     `${replica} may skip writes of ${primary}, which a failover then loses: it runs an older or another server, or has fewer cluster-databases.`,
   makeAlike: 'Give all nodes one version and the same number of databases first.',
-  versionsUnknown: (replica: string, primary: string) =>
-    `Without INFO, the versions of ${replica} and ${primary} were not compared. An older replica skips the commands that it does not know.`,
   evictsEarlier: (successor: string, primary: string) =>
     `[ERR] As a master, ${successor} would evict keys that ${primary} keeps. Give both the same maxmemory and maxmemory-policy, or add --allow-eviction.`,
   noMasterauth: (primary: string, successor: string) =>

@@ -153,7 +153,7 @@ export const repairMessages = defineMessages('repair', {
   hasMovedKeys: (node: string, count: number) =>
     `${node} has ${count} more keys than all primaries in slots that were being moved, and would drop them. Their target may have lost them in its restart.`,
   restoreMoved:
-    '    Copy its files elsewhere, SAVE it, and copy the new file too. After the repair, trib restore adds the missing keys from that file, also those that clients had deleted.',
+    '    Copy its files elsewhere, SAVE it, and copy the new file too. After the repair, trib restore adds the missing keys from a folder that holds only that file, also those that clients had deleted.',
   emptyButAhead: (replica: string, primary: string) =>
     `${replica} is empty, but has later writes than ${primary}. If these deleted the keys, they come back once the nodes meet.`,
   deleteAgain: '    If they must stay deleted, keep the clients stopped until you have deleted them again.',
@@ -169,6 +169,10 @@ export const repairMessages = defineMessages('repair', {
     `What ${replica} would drop in its sync could not be saved: ${reason}`,
   savedOnly: (folder: string, count: number, savedCount: number) =>
     `${folder} holds ${count} of the ${savedCount} keys and functions that were written to it.`,
+  duplicateId: (nodeId: string, nodes: string) =>
+    `[ERR] The servers at ${nodes} have the same node id, ${nodeId}. Nothing was changed. Give slotscope doctor all addresses to see which has the later data.`,
+  keysHidden: (node: string, count: number) =>
+    `${node} has keys outside its shard’s slots, which no command returns: ${count}.`,
   saveByHand:
     'The nodes were not joined. Copy each node’s data directory, then SAVE each that has keys or functions and copy the new file too. Then run trib fix with --skip-backup.',
   savingAll: (replica: string, primary: string) =>

@@ -6,24 +6,20 @@ import { tribMessages } from '../messages/trib.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
-import type { Step } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import { readReplicaLink } from '../replica-link.ts'
-import { runningImports } from '../running-imports.ts'
 import type { TribNode } from '../trib-node.ts'
 import { earlierEviction } from './eviction-settings.ts'
-import { onlyPersistentWarning, weakerPersistenceWarning } from './persistence.ts'
+import { shardsAfter } from './replica-moves.ts'
 import { refuseUnsyncedReplica, successorFaults } from './replica-sync.ts'
 import { replicationWarnings } from './replication-faults.ts'
 import { sharingFileWith } from './shared-files.ts'
+import { refuseRiskySpread } from './spread.ts'
 import { lackOfRoomAfterSync, lackOfRoomForBacklog } from './successor.ts'
 import { lackOfDisk } from './takes-writes.ts'
-import { weaknessesOf } from './weaker-nodes.ts'
 
 type Waiting = Pick<OperationContext, 'onEvent' | 'signal'>
 type Context = Waiting & { readonly allowsEviction: boolean }
-/** The primary whose keys a member has, by the member's id. */
-type Shards = ReadonlyMap<string, TribNode | undefined>
 
 /** On Redis 6.2, a former primary stays paused for up to 10 s after a planned failover. */
 const STALL_MS = 11_000
@@ -64,35 +60,7 @@ export async function refuseUnfitSuccessors(
     )
     await refuseUnfitRest(staying, primary, context)
   }
-  if (kind === 'spread' && steps.some((step) => step.do === 'failover')) await refuseRunningImports(members)
-  if (kind === 'spread') await refuseWeakerLayout(steps, members)
-}
-
-async function refuseRunningImports(members: readonly LoadedNode[]): Promise<void> {
-  for (const { node, myself } of members)
-    if (myself.role === 'primary' && (await runningImports(node)).length > 0)
-      throw new TribRefusal('TARGET_REFUSES', [preflightMessages.migrationRunning(node.name)])
-}
-
-/** The user has not chosen these pairs. So what is a warning for `replicate` or `failover` stops a spread. */
-async function refuseWeakerLayout(steps: readonly Step[], members: readonly LoadedNode[]): Promise<void> {
-  const [before, after] = [shardsAfter([], members), shardsAfter(steps, members)]
-  for (const {
-    node,
-    myself: { nodeId },
-  } of members) {
-    const [former, primary] = [before.get(nodeId), after.get(nodeId)]
-    const takesOver = steps.some((step) => step.do === 'failover' && step.nodeId === nodeId)
-    if (primary === undefined || primary === node || (primary === former && !takesOver)) continue
-    const remaining = members.filter(({ myself }) => after.get(myself.nodeId) === former)
-    const weakness = [
-      ...(await weaknessesOf(node, primary)),
-      takesOver ? await weakerPersistenceWarning(primary, node) : undefined,
-      await onlyPersistentWarning(node, remaining),
-    ].find(Boolean)
-    if (weakness)
-      throw new TribRefusal('TARGET_REFUSES', [tribMessages.error(weakness), preflightMessages.chooseMovesYourself])
-  }
+  if (kind === 'spread') await refuseRiskySpread(steps, members)
 }
 
 async function refuseUnfitFor(
@@ -112,14 +80,6 @@ async function refuseUnfitFor(
   if (lack) throw lack
   const eviction = !allowsEviction && (await earlierEviction(node, primary))
   if (eviction) throw eviction
-}
-
-/** For each member, the primary that now has the keys which it will have after these steps. */
-function shardsAfter(steps: readonly Step[], members: readonly LoadedNode[]): Shards {
-  const nodes = new Map(members.map(({ myself, node }) => [myself.nodeId, node]))
-  const shards = new Map(members.map(({ myself }) => [myself.nodeId, nodes.get(myself.primaryId ?? myself.nodeId)]))
-  for (const step of steps) if (step.do === 'replicate') shards.set(step.nodeId, shards.get(step.primaryId))
-  return shards
 }
 
 /** Any of them may win the next election, unless it is barred. */

@@ -89,11 +89,8 @@ async function weakerCopyWarnings(replica: TribNode, primary: TribNode, isOurCho
       throw new TribRefusal('TARGET_REFUSES', [tribMessages.errorWithAdvice(text, preflightMessages.makeAlike)])
     return [text]
   }
-  if (!isOurChoice)
-    return [...(await weaknessesOf(replica, primary)), ...(await replicaPersistenceWarnings(primary, replica))]
-  const unknown =
-    own.release && theirs.release ? undefined : preflightMessages.versionsUnknown(replica.name, primary.name)
-  return [unknown, ...(await replicaPersistenceWarnings(primary, replica))].filter((text) => text !== undefined)
+  const weaknesses = isOurChoice ? [] : await weaknessesOf(replica, primary)
+  return [...weaknesses, ...(await replicaPersistenceWarnings(primary, replica))]
 }
 
 /** A primary that gives away its last slot follows the receiver by itself, and so do its replicas. */

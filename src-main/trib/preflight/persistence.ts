@@ -43,11 +43,15 @@ export function syncsWithoutSaving(persistence: Persistence | undefined, diskles
 
 /** For a node that syncs from that primary, or takes over from it. @throws ConnectFailure */
 export async function replicaPersistenceWarnings(primary: TribNode, replica: TribNode): Promise<Message[]> {
+  return [await weakerPersistenceWarning(primary, replica), await unsavedSyncWarning(replica)].filter(
+    (text) => text !== undefined,
+  )
+}
+
+/** @throws ConnectFailure */
+export async function unsavedSyncWarning(replica: TribNode): Promise<Message | undefined> {
   const isUnsaved = syncsWithoutSaving(await persistenceOf(replica), await settingOf(replica, 'repl-diskless-load'))
-  return [
-    await weakerPersistenceWarning(primary, replica),
-    isUnsaved ? preflightMessages.syncNotSaved(replica.name) : undefined,
-  ].filter((text) => text !== undefined)
+  return isUnsaved ? preflightMessages.syncNotSaved(replica.name) : undefined
 }
 
 /** Some shards leave persistence to a replica. @throws ConnectFailure */

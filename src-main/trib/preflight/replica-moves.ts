@@ -5,7 +5,7 @@ import type { LoadedNode } from '../cluster-view.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { preflightMessages } from '../messages/preflight.ts'
 import { tribMessages } from '../messages/trib.ts'
-import { settingOf } from '../node-settings.ts'
+import { settingOf, settingsOf } from '../node-settings.ts'
 import { movesReplica, type Step } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import { readReplicaLink } from '../replica-link.ts'
@@ -47,6 +47,14 @@ export function newLinks(steps: readonly Step[], members: readonly LoadedNode[])
   return [...new Map(links.map((link) => [`${link.nodeId} ${link.primaryId}`, link])).values()]
 }
 
+/** By the id of each member, the primary that now has the keys which it will have after these steps. */
+export function shardsAfter(steps: readonly Step[], members: readonly LoadedNode[]): Map<string, TribNode | undefined> {
+  const nodes = new Map(members.map(({ myself, node }) => [myself.nodeId, node]))
+  const shards = new Map(members.map(({ myself }) => [myself.nodeId, nodes.get(myself.primaryId ?? myself.nodeId)]))
+  for (const step of steps) if (step.do === 'replicate') shards.set(step.nodeId, shards.get(step.primaryId))
+  return shards
+}
+
 /** A failover by itself only warns: its purpose may be to retire the old primary. */
 function linksAfter(step: Step): PlannedLink[] {
   if (step.do === 'synced')
@@ -80,11 +88,6 @@ async function accessRulesOf(primary: TribNode): Promise<LoginFacts> {
   const users = await usersOf(primary)
   // The hashes of a user's passwords are among its rules.
   return { config, users, passwords: users }
-}
-
-async function settingsOf(node: TribNode, names: readonly string[]): Promise<Map<string, string>> {
-  const values = await Promise.all(names.map((name) => settingOf(node, name)))
-  return new Map(values.flatMap((value, i) => (value === undefined ? [] : [[names[i]!, value]])))
 }
 
 /** A replica drops its keys when it moves, and may have some that its primary evicted before it took over. */

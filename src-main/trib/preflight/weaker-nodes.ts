@@ -6,29 +6,76 @@ import { needsNoLogin } from '../../topology/replication/login.ts'
 import { lackingCommands } from '../command-calls.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { preflightMessages } from '../messages/preflight.ts'
+import { settingsOf } from '../node-settings.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
 import { persistenceOf } from './persistence.ts'
-import { usersOf } from './users.ts'
+import { differentUsers, usersOf } from './users.ts'
 
 /** These are replicated without having the `write` flag. */
 const ALSO_REPLICATED = ['select', 'multi', 'exec']
+const NEEDED_READS = [
+  ['INFO', 'server'],
+  ['CONFIG', 'GET', 'save'],
+  ['ACL', 'LIST'],
+  ['MODULE', 'LIST'],
+  ['COMMAND', 'INFO', 'set'],
+]
+/** They decide what survives a crash, which writes are accepted and replicated, and who may connect. Memory has checks of its own. */
+const SHARD_SETTINGS = [
+  'appendonly',
+  'appendfsync',
+  'no-appendfsync-on-rewrite',
+  'save',
+  'shutdown-on-sigterm',
+  'shutdown-on-sigint',
+  'stop-writes-on-bgsave-error',
+  'repl-diskless-load',
+  'min-replicas-to-write',
+  'min-replicas-max-lag',
+  'cluster-replica-validity-factor',
+  'proto-max-bulk-len',
+  'client-query-buffer-limit',
+  'replica-ignore-maxmemory',
+  'notify-keyspace-events',
+  'protected-mode',
+  'tls-auth-clients',
+]
 
 /** The ways in which a primary's data would be less safe at this node. @throws ConnectFailure */
 export async function weaknessesOf(node: TribNode, primary: TribNode): Promise<Message[]> {
   const isSkipping = (await skipsWritesAtStart(node)) && !(await skipsWritesAtStart(primary))
   return [
+    (await unreadableFacts(node)) ?? (await unreadableFacts(primary)),
     await missingLogin(node, primary),
     isSkipping ? preflightMessages.aofWouldSkip(node.name) : undefined,
     await missingWrite(node, primary),
   ].filter((text) => text !== undefined)
 }
 
+/** The other checks find nothing in what they may not read. @throws ConnectFailure */
+export async function unreadableFacts(node: TribNode): Promise<Message | undefined> {
+  const replies = await node.sendAll(NEEDED_READS)
+  const refused = NEEDED_READS.find((_, i) => replies[i]!.type === 'error')
+  return refused && preflightMessages.notCompared(node.name, refused.join(' '))
+}
+
+/** Says so if clients or the data could fare otherwise at this node than at the other. @throws ConnectFailure */
+export async function differenceFrom(other: TribNode, node: TribNode): Promise<Message | undefined> {
+  const [own, theirs] = await Promise.all([settingsOf(node, SHARD_SETTINGS), settingsOf(other, SHARD_SETTINGS)])
+  const names = SHARD_SETTINGS.filter((name) => own.has(name) && theirs.has(name) && own.get(name) !== theirs.get(name))
+  if (names.length > 0) return preflightMessages.settingsDiffer(node.name, other.name, names.join(', '))
+  return (await differentUsers(other, [node]))[0]
+}
+
 /** @throws ConnectFailure */
 export async function missingLogin(node: TribNode, primary: TribNode): Promise<Message | undefined> {
-  const [own, theirs] = await Promise.all([usersOf(node), usersOf(primary)])
-  const isExposed = needsNoLogin({ users: own }) === true && needsNoLogin({ users: theirs }) === false
+  const isExposed = (await isOpen(node)) && !(await isOpen(primary))
   return isExposed ? preflightMessages.needsNoLogin(node.name, primary.name) : undefined
+}
+
+async function isOpen(node: TribNode): Promise<boolean> {
+  return needsNoLogin({ users: await usersOf(node) }) ?? node.answersWithoutLogin()
 }
 
 async function skipsWritesAtStart(node: TribNode): Promise<boolean> {

@@ -7,14 +7,13 @@ import type { TribListener } from '../event.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { withFoundNodes, type FoundNode, type SearchRequest } from '../join/node-search.ts'
 import { repairMessages } from '../messages/repair.ts'
-import { tribMessages } from '../messages/trib.ts'
 import { endRejoin, openRejoins } from '../operation/open-rejoins.ts'
 import { refuseLoading } from '../preflight/rejoin-copies.ts'
+import { refuseDuplicateIds, refuseOpenReplicas } from '../preflight/rejoin-members.ts'
 import { refuseLossyRejoin, syncsWithData, type Risk } from '../preflight/rejoin.ts'
 import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import { fullNodeWarning } from '../preflight/room.ts'
 import { backlogOverLimit } from '../preflight/successor.ts'
-import { missingLogin } from '../preflight/weaker-nodes.ts'
 import { TribRefusal } from '../refusal.ts'
 import { retryWhileLoading } from '../steps/after-loading.ts'
 import { idsRefusingReads } from '../steps/compare-copies.ts'
@@ -60,6 +59,7 @@ export function findMovedNodes(
     const replicaIds = [...Map.groupBy(unfound, ({ nodeId }) => nodeId)].flatMap(([nodeId, lines]) =>
       lines.every(({ slotRanges }) => slotRanges.length === 0) ? nodeId : [],
     )
+    if (moved.length > 0) await refuseDuplicateIds(members)
     const risks = moved.length === 0 ? [] : await refuseLossyRejoin(members, replicaIds)
     const warnings = risks.flatMap(({ text, advice }) => (advice.length > 0 ? joinMessages([text, ...advice]) : []))
     return { moved, foundIds, warnings }
@@ -77,6 +77,7 @@ export function rejoinMovedNodes(request: RejoinRequest): Promise<Rejoined> {
     for (const { operationId } of open.filter(({ barredIds }) => barredIds.length > 0))
       request.onEvent({ kind: 'warning', text: repairMessages.rejoinUnfinished(operationId) })
     const changes = movedNodes(members)
+    if (changes.length > 0 || request.lookAt?.length) await refuseDuplicateIds(members)
     refuseUnjoinable(members, changes)
     const advice = adviceOnUnfound(members, changes.length > 0)
     const isHalfDone = open.length > 0 || (Boolean(request.lookAt?.length) && (await usesOldAddress(members)))
@@ -140,15 +141,6 @@ function refuseUnjoinable(members: readonly FoundNode[], changes: readonly Addre
     return [repairMessages.runsElsewhere(places[0]!.node.name, formatAddress(listed))]
   })
   if (lines.length > 0) throw new TribRefusal('NOT_REPAIRED', [...lines, repairMessages.correctAnnouncement])
-}
-
-/** A pod can come back without its ACL file. */
-async function refuseOpenReplicas(members: readonly FoundNode[]): Promise<void> {
-  for (const member of members) {
-    const primary = primaryAmong(members, member)
-    const lack = primary && (await missingLogin(member.node, primary.node))
-    if (lack) throw new TribRefusal('TARGET_REFUSES', [tribMessages.error(lack)])
-  }
 }
 
 /** A restart also loses settings that were made at run time, such as `masterauth`. */

@@ -123,6 +123,8 @@ export const preflightZh: Translations['preflight'] = {
     `${node} 和 ${primary} 中只有一个认识名为 ${command} 的命令，而副本会跳过不认识的写入。请比较它们的版本和 rename-command 配置。`,
   chooseMovesYourself: '      请先纠正该问题。如果接受这一风险，请用 trib replicate 和 trib failover 自行调整。',
   migrationRunning: (target) => `槽正在原子迁移到 ${target}，故障转移会中止该迁移。请先等它完成。`,
+  notCompared: (node, command) => `${node} 拒绝执行 ${command}，因此无法确认变更后数据是否同样安全。`,
+  settingsDiffer: (node, other, names) => `${node} 可能接替 ${other}，但两者的这些设置不同：${names}。`,
   sharesFile: (replica, other) =>
     `${replica} 与 ${other} 使用同一个 RDB 文件，会用另一个分片的键覆盖它。请先按 slotscope doctor 的说明为它们分别设置目录。`,
   backlogTooLarge: (primary, free, size) =>
@@ -169,8 +171,6 @@ export const preflightZh: Translations['preflight'] = {
   maySkipWrites: (replica, primary) =>
     `${replica} 可能跳过 ${primary} 的写入，故障转移后这些写入会丢失：它运行的服务器较旧或种类不同，或 cluster-databases 较少。`,
   makeAlike: '请先统一所有节点的版本和数据库数量。',
-  versionsUnknown: (replica, primary) =>
-    `无法执行 INFO，因此未比较 ${replica} 与 ${primary} 的版本。较旧的副本会跳过它不认识的命令。`,
   evictsEarlier: (successor, primary) =>
     `${successor} 成为主节点后会淘汰 ${primary} 本会保留的键。请为两者设置相同的 maxmemory 和 maxmemory-policy，或加上 --allow-eviction。`,
   noMasterauth: (primary, successor) =>

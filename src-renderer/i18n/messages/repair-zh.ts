@@ -115,7 +115,7 @@ export const repairZh: Translations['repair'] = {
   hasMovedKeys: (node, count) =>
     `在曾被迁移的槽中，${node} 比所有主节点多 ${count} 个键，而它将丢弃这些键。迁移目标可能在重启时丢失了它们。`,
   restoreMoved:
-    '请把它的文件复制到别处，执行 SAVE，再把新文件也复制走。修复后，trib restore 可从该文件补回缺少的键，客户端已删除的键也会恢复。',
+    '请把它的文件复制到别处，执行 SAVE，再把新文件也复制走。修复后，trib restore 可从只含该文件的文件夹补回缺少的键，客户端已删除的键也会恢复。',
   emptyButAhead: (replica, primary) =>
     `${replica} 是空的，但它的写入比 ${primary} 更新。如果这些写入删除了键，节点互联后这些键会重新出现。`,
   deleteAgain: '如果这些键必须保持删除，请在再次删除之前不要启动客户端。',
@@ -128,6 +128,9 @@ export const repairZh: Translations['repair'] = {
     `${replica} 上可能与 ${primary} 不同的键和函数库：${count} 个，已保存到 ${folder}。客户端可能是有意修改或删除的，请先检查：可用 trib restore 把该目录载入备用集群。`,
   droppedNotSaved: (replica, reason) => `无法保存 ${replica} 在同步时将丢弃的数据：${reason}`,
   savedOnly: (folder, count, savedCount) => `写入 ${folder} 的 ${savedCount} 个键和函数中只读回 ${count} 个。`,
+  duplicateId: (nodeId, nodes) =>
+    `${nodes} 上的服务器使用同一个节点 ID ${nodeId}。未做任何更改。请把所有地址交给 slotscope doctor，查看哪个的数据更新。`,
+  keysHidden: (node, count) => `${node} 有 ${count} 个键不在其分片的槽内，任何命令都无法读取。`,
   saveByHand:
     '节点未重新加入。请先复制每个节点的数据目录，再对有键或函数的节点执行 SAVE 并复制新文件，然后带 --skip-backup 运行 trib fix。',
   savingAll: (replica, primary) => `比较可能导致 ${primary} 淘汰键，因此正在保存 ${replica} 的所有键…`,

@@ -1,3 +1,5 @@
+import { copyFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect } from 'vitest'
 import { untilHealthy, type Pod, type PodCluster } from '../../tools/support/pod-cluster.ts'
 import { addresses, describePods, trib, untilListed } from './pod-stories.ts'
@@ -36,10 +38,29 @@ describePods((story) => {
   story('fix links no replica that has come back without its password', async (pods, cluster) => {
     await moveAll(cluster, () => [])
     for (const pod of pods) await pod.call('ACL', 'SETUSER', 'admin', 'on', '>pw', '~*', '&*', '+@all')
+    for (const pod of pods) await pod.call('ACL', 'SETUSER', 'ops', 'on', '>pw', '~*', '&*', '+@all', '-acl')
     await pods[2].call('ACL', 'SETUSER', 'default', '>pw')
-    expect(await fix(pods, '--user', 'admin', '-a', 'pw')).toEqual({
+    for (const user of ['admin', 'ops'])
+      expect(await fix(pods, '--user', user, '-a', 'pw')).toEqual({
+        code: 1,
+        text: expect.stringContaining('needs no login'),
+      })
+  })
+
+  story('fix joins neither of two servers with one id', async (pods, cluster) => {
+    await pods[3].kill()
+    copyFileSync(join(pods[0].folder, 'nodes.conf'), join(pods[3].folder, 'nodes.conf'))
+    await moveAll(cluster, () => [])
+    expect(await fix(pods)).toEqual({ code: 1, text: expect.stringContaining('have the same node id') })
+  })
+
+  story('fix does not pass over a replica’s keys outside its slots when it saves them', async (pods, cluster) => {
+    await pods[3].kill()
+    copyFileSync(join(pods[0].folder, 'dump.rdb'), join(pods[3].folder, 'dump.rdb'))
+    await moveAll(cluster, () => [])
+    expect(await fix(pods, '--accept-data-loss')).toEqual({
       code: 1,
-      text: expect.stringContaining('needs no login'),
+      text: expect.stringContaining('could not be saved'),
     })
   })
 

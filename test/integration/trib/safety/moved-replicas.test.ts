@@ -184,6 +184,21 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
         expect((await weaknessesOf(node, primary)).map(english).join()).toContain('HSET')
     })
 
+    it('is promoted by spread only if it is seen to be set up like its primary', async () => {
+      const shards = await placedCluster(kind, '23 23 43')
+      const [replicas, line] = [shards.map(([, replica]) => replica), `spread --dry-run ${shards[0][0].address}`]
+      await atAll(shards.flat(), 'acl setuser ops on >pw ~* &* +@all')
+      expect(await problems(`${line} --user ops -a pw`)).toBe('')
+      for (const command of ['config', 'acl', 'command', 'module']) {
+        await atAll(shards.flat(), `acl setuser ops +@all -${command}`)
+        expect(await problems(`${line} --user ops -a pw`)).toContain(`refuses ${command.toUpperCase()}`)
+      }
+      await atAll(replicas, 'acl setuser ops off')
+      expect(await problems(line)).toMatch(/users.*ops/)
+      await atAll(replicas, 'config set appendfsync no')
+      expect(await problems(line)).toContain('appendfsync')
+    })
+
     it('is in the zone of its host', async () => {
       const { nodes, address } = await unspread(kind)
       const zones = [0, 2, 4].map((at) => `--zone z${at}=${nodes[at].address}`)

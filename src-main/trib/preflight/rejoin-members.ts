@@ -1,0 +1,30 @@
+import { infoOf } from '../import/live/info-of.ts'
+import type { FoundNode } from '../join/node-search.ts'
+import { repairMessages } from '../messages/repair.ts'
+import { tribMessages } from '../messages/trib.ts'
+import { TribRefusal } from '../refusal.ts'
+import { primaryAmong } from '../steps/elections.ts'
+import { missingLogin } from './weaker-nodes.ts'
+
+/** One server may answer at several addresses. Two that were started from copies of one volume have one id too. @throws TribRefusal, ConnectFailure */
+export async function refuseDuplicateIds(members: readonly FoundNode[]): Promise<void> {
+  for (const [nodeId, found] of Map.groupBy(members, ({ myself }) => myself.nodeId)) {
+    if (found.length === 1) continue
+    const runIds = await Promise.all(
+      found.map(async ({ node }) => (await infoOf(node, 'server')).get('run_id') ?? node.name),
+    )
+    if (new Set(runIds).size > 1)
+      throw new TribRefusal('NOT_REPAIRED', [
+        repairMessages.duplicateId(nodeId, found.map(({ node }) => node.name).join(', ')),
+      ])
+  }
+}
+
+/** A pod can come back without its ACL file. @throws TribRefusal, ConnectFailure */
+export async function refuseOpenReplicas(members: readonly FoundNode[]): Promise<void> {
+  for (const member of members) {
+    const primary = primaryAmong(members, member)
+    const lack = primary && (await missingLogin(member.node, primary.node))
+    if (lack) throw new TribRefusal('TARGET_REFUSES', [tribMessages.error(lack)])
+  }
+}
