@@ -79,7 +79,7 @@ function afterConflict(steps: RemedyStep[], { mark }: Problem, conflict: Rule | 
 function holdAfterDecision(steps: FindingStep[]): FindingStep[] {
   const decisionAt = steps.findIndex(({ needsDecision }) => needsDecision)
   return steps.map((step, index) =>
-    decisionAt >= 0 && index > decisionAt && !step.isBackup && mayChangeCopies(step)
+    decisionAt >= 0 && index > decisionAt && !step.isBackup && (mayChangeCopies(step) || step.mayStopNode)
       ? { ...commentedOut(step), isHeld: true }
       : step,
   )

@@ -53,6 +53,8 @@ export interface RemedyStep {
   readonly isFallback?: boolean | undefined
   /** The steps after it can discard data that may exist nowhere else. Its text says what to secure or decide. */
   readonly needsDecision?: boolean | undefined
+  /** A node with a broken disk may exit at it, so it is held even if it only protects. */
+  readonly mayStopNode?: boolean | undefined
   /** Its words bring back a server whose data the doctor has not seen. */
   readonly startsServer?: boolean | undefined
   /** It only saves a copy that is at stake, so it waits for no decision. */

@@ -1,6 +1,6 @@
 import type { Bytes } from '../shared/bytes.ts'
 import type { Message } from '../shared/message.ts'
-import { databaseSizes } from './databases.ts'
+import { databaseSizes, keyCountOf } from './databases.ts'
 import { librariesIfListed, notIn, type Libraries } from './function-libraries.ts'
 import { EXPIRY_SLACK_MS, haveSameFieldExpiries } from './import/later-expiries.ts'
 import { readCopies } from './import/live/read-copies.ts'
@@ -70,14 +70,20 @@ export async function librariesOfBoth(pair: Pair): Promise<[Libraries, Libraries
 /** The two nodes in each database in which either has keys. @throws TribRefusal, ConnectFailure */
 export async function* readableDatabases(pair: Pair): AsyncGenerator<Pair> {
   for (const node of pair) if (await hasKeyPatterns(node)) throw unreadable(repairMessages.keysNotAllowed(node.name))
-  const { hiddenCount } = await readNodeKeys(pair[0], (await pair[0].view()).myself)
-  if (hiddenCount > 0) throw unreadable(repairMessages.keysHidden(pair[0].name, hiddenCount))
+  await refuseHiddenKeys(pair[0])
   const sizes = (await Promise.all(pair.map(databaseSizes))).flat()
   for (const database of new Set(sizes.map((size) => size.database))) {
     const selected: Pair = [await pair[0].inDatabase(database), await pair[1].inDatabase(database)]
     await selected[0].run(['READONLY'])
     yield selected
   }
+}
+
+/** Since Redis 8.4, only INFO counts a replica's keys outside its shard's slots. It is read last, since keys can expire meanwhile. */
+async function refuseHiddenKeys(replica: TribNode): Promise<void> {
+  const { bySlot } = await readNodeKeys(replica, (await replica.view()).myself)
+  const hiddenCount = [...bySlot.values()].reduce((left, count) => left - count, await keyCountOf(replica))
+  if (hiddenCount > 0) throw unreadable(repairMessages.keysHidden(replica.name, hiddenCount))
 }
 
 async function firstDifferentKey(pair: Pair, signal: AbortSignal | undefined): Promise<Bytes | undefined> {

@@ -81,8 +81,10 @@ export const doctorMessages = defineMessages('doctor', {
   closeReplicaFirst: (nodes: string) =>
     `Unlike at the primary, no login is needed at ${nodes}, so anyone who can connect could read the data and masterauth there. First set a password for the default user there, and end its open connections with CLIENT KILL USER default.`,
   makeRoomForBacklog: 'Raise its maxmemory before a replica connects, or it will evict keys or refuse writes.',
+  checkNodesFiles:
+    'A node that cannot write its nodes.conf exits at any change of the cluster, so CLUSTER SAVECONFIG must answer OK at each first.',
   mayExit: (nodes: string) =>
-    `The next step makes every node write its nodes.conf, and one that cannot exits with all its unsaved keys. ${nodes} failed to save. Go on only once CLUSTER SAVECONFIG answers OK there.`,
+    `The next steps can make every node write its nodes.conf, and one that cannot exits with all its unsaved keys. ${nodes} failed to save. Go on only once CLUSTER SAVECONFIG answers OK there.`,
   copyBeforeStart:
     'When a server comes back, replicas copy their primary, even if it is empty or has older data, so finish the backup first.',
   allowStale: (nodes: string) =>

@@ -46,8 +46,9 @@ export const serverRuleMessages = defineMessages('serverRule', {
   saveStalledCause: 'Probably the child process is stopped, or waits for a disk, a mount or a slow replica.',
   checkSaveChild:
     'The server’s log names the child’s pid. Look at its state with ps, and repair what it waits for. Do not restart the server: that loses all that is not saved.',
+  mayExitAtChange: 'If it cannot write its nodes.conf either, it exits at the next change of the cluster.',
   endSaveChild:
-    'If it does not go on, kill the child, and not the server. Writes may then fail with MISCONF until a save has succeeded, so run BGSAVE.',
+    'If it does not go on, end the child with kill -USR1, and not the server. Any other signal counts as a failed save, so first set stop-writes-on-bgsave-error to no: otherwise a primary refuses writes and a replica exits. Then run BGSAVE, and set that back once it has succeeded.',
   cannotSave: (node: string) => `${node} cannot save its data to disk.`,
   refusesUnsaved: (node: string) => `${node} refuses writes: it cannot save to disk.`,
   probablyRefusesUnsaved: (node: string) => `${node} cannot save to disk, and probably refuses writes.`,

@@ -12,7 +12,7 @@ import { nodeList, shortList } from '../rules/server/helpers/node-list.ts'
 import { barCommands, configSet } from '../rules/server/helpers/steps.ts'
 import type { ServerSnapshot } from '../snapshot.ts'
 import type { PossibleLoss } from './possible-loss.ts'
-import { changesTopology, persistedBy, savedBy } from './step-effects.ts'
+import { isUrgent, persistedBy, savedBy, writesNodesFile } from './step-effects.ts'
 
 const STALE_READS = 'replica-serve-stale-data'
 
@@ -74,8 +74,18 @@ export function beforePersistence(step: RemedyStep): RemedyStep[] {
   return [{ text: doctorMessages.copyOldFiles(shortList(nodes)), needsDecision: true, isFallback: step.isFallback }]
 }
 
-/** A node that cannot write its nodes.conf exits at any change of the topology, in whatever shard. */
-export function beforeTopologyChange(step: RemedyStep, withDiskError: readonly Member[]): RemedyStep[] {
-  if (withDiskError.length === 0 || !changesTopology(step)) return []
-  return [{ text: doctorMessages.mayExit(nodeList(withDiskError)), needsDecision: true, isFallback: step.isFallback }]
+/**
+ * A node that cannot write its nodes.conf exits at any change of the topology, in whatever shard.
+ * @param mayChangeIt even by a step in words, such as a restart
+ */
+export function afterDiskCheck(
+  steps: RemedyStep[],
+  withDiskError: readonly Member[],
+  mayChangeIt: boolean,
+): RemedyStep[] {
+  const at = steps.findIndex((step) => writesNodesFile(step) || (mayChangeIt && !isUrgent(step) && !step.isBackup))
+  if (withDiskError.length === 0 || at < 0) return steps
+  const text = doctorMessages.mayExit(nodeList(withDiskError))
+  const rest = steps.slice(at).map((step) => (writesNodesFile(step) ? { ...step, mayStopNode: true } : step))
+  return [...steps.slice(0, at), { text, needsDecision: true, isFallback: steps[at]!.isFallback }, ...rest]
 }

@@ -25,11 +25,11 @@ import { beforeAddingOpenNode, beforeLinkingOpenReplicas } from './open-replicas
 import { cannotSave, maySyncSoon, pauseSync, resumeSync } from './pause-sync.ts'
 import { Copies } from './possible-loss.ts'
 import {
+  afterDiskCheck,
   allowSave,
   barWorseReplicas,
   beforeFirstLink,
   beforePersistence,
-  beforeTopologyChange,
   keepingFiles,
   keepStoppedFiles,
   makeRoom,
@@ -100,10 +100,16 @@ export class Safeguards {
 
   remedyOf(problem: Problem, rule: Rule): RemedyStep[] {
     const { remedy, severity } = problem
-    if (rule.onlyProtects) return remedy.toSpliced(afterUrgent(remedy), 0, backupStep([], this.#hazards.backupCautions))
+    if (rule.onlyProtects)
+      return afterDiskCheck(
+        remedy.toSpliced(afterUrgent(remedy), 0, backupStep([], this.#hazards.backupCautions)),
+        this.#withDiskError,
+        false,
+      )
     const changes = remedy.filter((step) => mayChangeCopies(step) && savedBy(step).length === 0)
     const isAdvice = severity === 'info' && !remedy.some((step) => mayChangeCopies(step) || step.startsServer)
-    if (remedy.length === 0 || isAdvice) return [...remedy]
+    if (remedy.length === 0 || isAdvice)
+      return afterDiskCheck([...remedy], this.#withDiskError, this.#mayChangeTopology(rule))
     // A step in words can repair a link, too. Those before a promotion only prepare it.
     const start = changes.some((step) => this.#promoted(step).length > 0)
       ? remedy.findIndex((step) => step === changes[0] || step.startsServer)
@@ -112,7 +118,7 @@ export class Safeguards {
     const effects = this.#effectsOf(problem, changes)
     const added = this.#precautions(effects, before.flatMap(savedBy))
     const isSpecific = added.some(({ needsDecision }) => needsDecision)
-    const steps = [...before, ...added.map((step) => ({ ...step, isFallback: rest[0]!.isFallback })), ...rest]
+    const prepared = [...before, ...added.map((step) => ({ ...step, isFallback: rest[0]!.isFallback })), ...rest]
       .filter((step) => !(isSpecific && step === COMPARE_FIRST))
       .map((step) => this.#hazards.avoidedIn(step, rule))
       .flatMap((step) => [
@@ -120,14 +126,19 @@ export class Safeguards {
         ...beforeAddingOpenNode(step, this.#deployment),
         ...beforePersistence(step),
         ...beforeSettingChange(step, this.#byAddress),
-        ...beforeTopologyChange(step, this.#withDiskError),
         ...this.#withLastWrites(keepingFiles(step)),
       ])
+    const steps = afterDiskCheck(prepared, this.#withDiskError, this.#mayChangeTopology(rule))
     const paused = [...new Set([...added, ...remedy].flatMap((step) => this.#securedBy(step, problem)))]
       .filter((member) => maySyncSoon(toldBy(member), this.#shardOf.get(member)!.primary, changes.some(isRejoin)))
       .map(toldBy)
     const all = [...steps, ...paused.flatMap((replica) => resumeSync(replica, steps))]
     return [...paused.map(pauseSync), ...all.toSpliced(afterUrgent(all), 0, ...this.#backup(effects, rule, steps))]
+  }
+
+  /** Any remedy that needs a backup may, other than the repair of the disk itself. */
+  #mayChangeTopology({ name, backup }: Rule): boolean {
+    return this.#deployment.kind === 'cluster' && backup === undefined && name !== 'save-failed'
   }
 
   #withLastWrites(step: RemedyStep): RemedyStep[] {
@@ -158,6 +169,7 @@ export class Safeguards {
       backupStep(isScoped ? shards : [], [
         ...this.#hazards.backupCautions,
         ...failing,
+        ...(this.#deployment.kind === 'cluster' ? [doctorMessages.checkNodesFiles] : []),
         ...failoverCautions(this.#deployment.kind, severity),
       ]),
       ...(mayChangeRoles ? [STOP_WRITES] : []),

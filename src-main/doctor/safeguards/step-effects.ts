@@ -23,6 +23,11 @@ export function changesTopology(step: RemedyStep): boolean {
   return step.plan !== undefined || nodesSent(/^(CLUSTER (?!NODES|LINKS)|CONFIG SET cluster-announce)/, step).length > 0
 }
 
+/** Since Redis 7.2 a node also saves a change of its own flags. */
+export function writesNodesFile(step: RemedyStep): boolean {
+  return changesTopology(step) || nodesSent(/^CONFIG SET cluster-/, step).length > 0
+}
+
 export function isRejoin({ plan }: RemedyStep): boolean {
   return plan?.kind === 'fix' && plan.nodes !== undefined
 }

@@ -34,20 +34,22 @@ export function hasDiskError(info: ReadonlyMap<string, string> | undefined): boo
 /**
  * Every node writes nodes.conf at each vote or change of the topology, and exits if it cannot (clusterSaveConfigOrDie), with all the keys
  * that it could not save. CLUSTER SAVECONFIG tries the same, and only replies with an error.
+ * @param isDryRun try it only where a save has failed
  * @throws TribRefusal TARGET_REFUSES
  */
 export async function refuseUnwritableNodesFiles(
   steps: readonly Step[],
   members: readonly LoadedNode[],
+  isDryRun = false,
 ): Promise<void> {
   if (!changesTopology(steps)) return
-  const errors = await Promise.all(members.map(({ node }) => unlessGone(() => saveErrorAt(node))))
+  const errors = await Promise.all(members.map(({ node }) => unlessGone(() => saveErrorAt(node, isDryRun))))
   const lines = errors.flatMap((error, i) => (error ? [preflightMessages.wouldExit(members[i]!.node.name, error)] : []))
   if (lines.length > 0) throw new TribRefusal('TARGET_REFUSES', lines)
 }
 
-async function saveErrorAt(node: TribNode): Promise<string | undefined> {
-  if (!hasDiskError(await infoOf(node, 'persistence'))) return undefined
+async function saveErrorAt(node: TribNode, isDryRun: boolean): Promise<string | undefined> {
+  if (isDryRun && !hasDiskError(await infoOf(node, 'persistence'))) return undefined
   const reply = await node.send(['CLUSTER', 'SAVECONFIG'])
   return reply.type === 'error' && reply.message.includes('error saving') ? reply.message : undefined
 }

@@ -75,8 +75,10 @@ export const doctorZh: Translations['doctor'] = {
   closeReplicaFirst: (nodes) =>
     `与主节点不同，${nodes} 无需登录，任何能连接的人都可以读取其中的数据和 masterauth。请先为那里的 default 用户设置密码，并用 CLIENT KILL USER default 断开已有连接。`,
   makeRoomForBacklog: '请在副本连接之前调高它的 maxmemory，否则它会淘汰键或拒绝写入。',
+  checkNodesFiles:
+    '写不了 nodes.conf 的节点会在集群发生任何变更时退出，因此请先确认每个节点对 CLUSTER SAVECONFIG 都返回 OK。',
   mayExit: (nodes) =>
-    `下一步会让每个节点写入 nodes.conf，写不了的节点会退出并丢失所有未保存的键。${nodes} 曾保存失败。请等 CLUSTER SAVECONFIG 在这些节点上返回 OK 之后再继续。`,
+    `后续步骤可能让每个节点写入 nodes.conf，写不了的节点会退出并丢失所有未保存的键。${nodes} 曾保存失败。请等 CLUSTER SAVECONFIG 在这些节点上返回 OK 之后再继续。`,
   copyBeforeStart: '服务器恢复后，副本会复制其主节点，即使主节点为空或数据更旧，因此请先完成备份。',
   allowStale: (nodes) =>
     `${nodes} 在没有复制连接时会拒绝 BGSAVE 和 DBSIZE。请允许这些命令，这也会让客户端读到它的旧数据。最后请把该设置改回 no。`,

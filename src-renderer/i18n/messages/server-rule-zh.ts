@@ -37,8 +37,9 @@ export const serverRuleZh: Translations['serverRule'] = {
   saveStalledCause: '很可能子进程已被暂停，或在等待磁盘、挂载点或缓慢的副本。',
   checkSaveChild:
     '服务器日志中有子进程的 pid。用 ps 查看它的状态，并修复它所等待的对象。不要重启服务器，否则会丢失所有未保存的数据。',
+  mayExitAtChange: '如果它也写不了 nodes.conf，就会在集群下次变更时退出。',
   endSaveChild:
-    '如果它仍不继续，请终止子进程，而不是服务器。此后写入可能以 MISCONF 失败，直到一次保存成功，因此请运行 BGSAVE。',
+    '如果仍无进展，请用 kill -USR1 结束子进程，不要结束服务器。其他信号都会被算作保存失败，因此须先把 stop-writes-on-bgsave-error 设为 no，否则主节点会拒绝写入，副本会退出。然后执行 BGSAVE，成功后再改回该设置。',
   cannotSave: (node) => `${node} 无法把数据保存到磁盘。`,
   refusesUnsaved: (node) => `${node} 拒绝写入：它无法保存到磁盘。`,
   probablyRefusesUnsaved: (node) => `${node} 无法保存到磁盘，可能正在拒绝写入。`,

@@ -15,7 +15,6 @@ export const unknownEndpoint: Rule = {
     remedy: `Set \`cluster-announce-hostname\`, or \`${SETTING} ip\`.`,
   },
   kinds: ['cluster'],
-  backup: 'needless',
   needs: ['CLUSTER NODES', 'CONFIG GET'],
   check({ servers }) {
     const preferring = servers.filter(({ config }) => config?.get(SETTING) === 'hostname')

@@ -6,7 +6,7 @@ import type { Rule } from '../../rule.ts'
 import { quoteSome } from '../cluster/helpers/evidence.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
 import { commandAt } from '../server/helpers/steps.ts'
-import { blocksFailover, type Group, groupsOf } from './helpers/groups.ts'
+import { blocksFailover, type Group, groupsOf, votesOf } from './helpers/groups.ts'
 import { quoteRow } from './helpers/rows.ts'
 
 export const sentinelQuorum: Rule = {
@@ -27,13 +27,14 @@ function problemsOf({ name, views: all, isPrimaryDown, dataNodes }: Group): Prob
   const views = all.filter(({ quorum = 0 }) => quorum >= knownCount && quorum > majority)
   if (knownCount === 0 || views.length === 0) return []
   const quorum = views[0]!.quorum!
+  const isOutOfReach = views.every((view) => quorum > (votesOf(view)?.usable ?? knownCount))
   const lower = {
     text: sentinelRuleMessages.lowerQuorum(majority),
     commands: commandAt(views, 'SENTINEL', 'SET', name, 'quorum', String(majority)),
   }
   return [
     {
-      ...blocksFailover(isPrimaryDown && quorum > knownCount && views.length === all.length, dataNodes),
+      ...blocksFailover(isPrimaryDown && isOutOfReach && views.length === all.length, dataNodes),
       nodes: addressesOf(views),
       summary:
         quorum > knownCount

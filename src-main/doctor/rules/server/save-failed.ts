@@ -1,3 +1,4 @@
+import { joinMessages } from '../../../shared/message.ts'
 import { failedDiskStates, hasDiskError } from '../../../trib/preflight/nodes-file.ts'
 import { isStoppedByDisk } from '../../../trib/preflight/takes-writes.ts'
 import type { Deployment } from '../../deployment.ts'
@@ -44,7 +45,7 @@ function problemAt({ server, events }: Logged, deployment: Deployment): Problem 
   const { address, config } = server
   const info = server.info?.has(RDB) || server.info?.has(APPEND) ? server.info : statesIn(events)
   const failed = failedDiskStates(info)
-  const hasLostFiles = hasLostDirectory(server) && persistenceAt(server) !== 'none'
+  const hasLostFiles = hasLostDirectory(server) && (persistenceAt(server) !== 'none' || server.view !== undefined)
   if (failed.length === 0 && !hasLostFiles) return undefined
   const reason = events.findLast(({ detail }) => detail)?.detail
   const failure = failed.includes(APPEND) ? serverRuleMessages.appendFailed : serverRuleMessages.snapshotFailed
@@ -54,7 +55,9 @@ function problemAt({ server, events }: Logged, deployment: Deployment): Problem 
     nodes: [address],
     value: 1,
     summary: serverRuleMessages.cannotSave(address),
-    impact: serverRuleMessages.restartLosesWrites,
+    impact: server.view
+      ? joinMessages([serverRuleMessages.restartLosesWrites, serverRuleMessages.mayExitAtChange])
+      : serverRuleMessages.restartLosesWrites,
     cause: reason === undefined ? likelyCause : serverRuleMessages.writeRefused(reason),
     evidence: quoteLogged({ server, events }, ...failed, 'errorstat_MISCONF', 'stop-writes-on-bgsave-error', 'dir'),
     remedy: saveAgain(server, failed),
@@ -90,6 +93,7 @@ function saveAgain(server: ServerSnapshot, failed: readonly string[]): RemedySte
     ...(failed.includes(RDB) || lostFile === 'RDB' ? commandAt([server], 'BGSAVE', 'SCHEDULE') : []),
     ...(failed.includes(REWRITE) || lostFile === 'AOF' ? commandAt([server], 'BGREWRITEAOF') : []),
   ]
+  if (commands.length + failed.length === 0) return [repairDisk(server)]
   return [
     repairDisk(server),
     commands.length > 0 ? { text: serverRuleMessages.saveAgain, commands } : { text: serverRuleMessages.appendsAgain },

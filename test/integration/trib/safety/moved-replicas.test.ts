@@ -213,6 +213,27 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       expect(await problems(`spread --yes ${source.address}`)).toContain('a failover would abort')
     })
 
+    it('stays if a node has lost its directory, although no save has failed', async () => {
+      const { nodes, address } = await unspread(kind)
+      await nodes[1].call('config', 'set', NO_FAILOVER, 'yes')
+      // A node would exit at news that arrives later.
+      await until('all have saved that', async () =>
+        (await atAll(nodes, 'cluster nodes')).every(
+          (text) => String(text).includes('nofailover') && String(text).match(/slave/g).length === 3,
+        ),
+      )
+      await atAll(nodes, 'ping')
+      rmSync(nodes[0].folder, { recursive: true })
+      const findings = await diagnoseLive([address])
+      expect(findings.map(({ rule }) => rule)).toContain('save-failed')
+      const unbarring = findings
+        .flatMap(({ remedy }) => remedy)
+        .flatMap(({ shell }) => shell)
+        .filter((line) => line.includes(NO_FAILOVER))
+      expect(unbarring).toEqual([expect.stringMatching(/^# /)])
+      expect(await problems(`spread --yes ${address}`)).toContain('error saving')
+    })
+
     it('stays if it cannot save', async () => {
       const { nodes, address } = await unspread(kind)
       const setting = async (name: string) => ((await nodes[1].call('config', 'get', name)) as string[])[1]

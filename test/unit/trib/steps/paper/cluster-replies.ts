@@ -3,7 +3,7 @@ import { rangesOf } from '../../../../../src-main/shared/slots.ts'
 import type { PaperNode } from './paper-node.ts'
 import type { Reply } from './paper-stream.ts'
 
-const QUESTIONS = ['MYID', 'MYSHARDID', 'NODES', 'INFO', 'COUNTKEYSINSLOT', 'GETKEYSINSLOT']
+const QUESTIONS = ['MYID', 'MYSHARDID', 'NODES', 'INFO', 'COUNTKEYSINSLOT', 'GETKEYSINSLOT', 'SAVECONFIG']
 
 export function clusterReply(node: PaperNode, args: readonly string[]): Reply {
   const [verb = '', ...rest] = args
@@ -12,6 +12,7 @@ export function clusterReply(node: PaperNode, args: readonly string[]): Reply {
 }
 
 const REPLIES: Readonly<Record<string, (node: PaperNode, args: readonly string[]) => Reply>> = {
+  SAVECONFIG: () => 'OK',
   MYID: (node) => node.nodeId,
   NODES: (node) => [node.nodeId, ...node.knows].map((nodeId) => lineOf(node, nodeId)).join('\n') + greetingOf(node),
   INFO: (node) =>
