@@ -2,6 +2,8 @@ import type { Finding, Severity } from './finding.ts'
 import type { Rule } from './rule.ts'
 
 const RANKS: Readonly<Record<Severity, number>> = { error: 0, warning: 1, info: 2 }
+/** The backups of the other remedies need a disk that works. */
+const DISK_RULE = 'save-failed'
 
 export function isAtLeast(severity: Severity, bound: Severity): boolean {
   return RANKS[severity] <= RANKS[bound]
@@ -29,6 +31,7 @@ export function groupByCause(findings: readonly Finding[], rules: readonly Rule[
         bySeverity(a, b) ||
         Number(preventsLoss(b)) - Number(preventsLoss(a)) ||
         Number(stopsWrites(b)) - Number(stopsWrites(a)) ||
+        Number(b.rule === DISK_RULE) - Number(a.rule === DISK_RULE) ||
         b.symptoms.length - a.symptoms.length,
     )
 }

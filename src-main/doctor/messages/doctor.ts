@@ -3,7 +3,7 @@ import { defineMessages } from '../../shared/message.ts'
 export const doctorMessages = defineMessages('doctor', {
   tooManyAddresses: (count: number) => `The servers name more than ${count} addresses, which is the doctor's limit.`,
   backUp: (scope: string) =>
-    `Back up ${scope}, since a sync, a failover or a restart can replace their data. Copy each one’s data directory elsewhere, also if it is stopped. Then, one at a time and replicas first, BGSAVE each that has keys or functions, wait until that has succeeded, and keep a copy of the new file too. Never save into a file that another server uses. Do not stop a node or let it sync while its keys are in no backup. Before you restart or upgrade a primary, fail over to a synced replica, or stop its writes and back it up again.`,
+    `Back up ${scope}, since a sync, a failover or a restart can replace their data. Copy each one’s data directory elsewhere, also if it is stopped. Then, one at a time and replicas first, BGSAVE each that has keys or functions, wait until that has succeeded, and keep a copy of the new file too. Never save into a file that another server uses, or without room on the disk for a second one. Do not stop a node or let it sync while its keys are in no backup. Before you restart or upgrade a primary, fail over to a synced replica, or stop its writes and back it up again.`,
   stopWrites:
     'Once the replicas are backed up, stop your applications’ writes, also at servers that the doctor cannot reach. Then back up each primary again, and keep both copies: roles can change during this repair, and a server that is replaced loses what it has accepted since. Resume the writes once a new run of the doctor finds one working primary for each shard and no failover under way, and you have checked that recent keys are there.',
   confirmText:
@@ -13,7 +13,7 @@ export const doctorMessages = defineMessages('doctor', {
   doNotSave: (rule: string) =>
     `Do not save at the nodes of the finding ${rule} until its cause is removed. Save at another node of the shard, or export the keys in the window.`,
   saveLater: (nodes: string) =>
-    `Leave out the save at ${nodes} until the disk is repaired: one that fails blocks writes.`,
+    `Leave out the save at ${nodes} until the disk is repaired: one that fails blocks writes. Fetch the keys with redis-cli --rdb instead, which needs repl-diskless-sync yes.`,
   waitForChange: 'A change of the cluster is under way, and may be the cause. Run the doctor again when it has ended.',
   otherFaultsFirst: (rules: string) =>
     `Deal with ${rules} first, and run the doctor again. The next step starts syncs or failovers, which can lose data beside another fault.`,

@@ -272,7 +272,7 @@ async function preflightMembers(plan: OperationPlan, view: ClusterView, request:
     ...(await preflightNewReplicas(plan, view, request)),
     ...(await preflightUsers(plan, view, request)),
   ]
-  await refuseUnwritableNodesFiles(plan.steps, view.loaded, request.isDryRun)
+  await refuseUnwritableNodesFiles(plan, view.loaded, request.isDryRun)
   for (const ask of [tooFewReplicasWarnings, leavingPersistenceWarnings, restartWarnings])
     warnings.push(...(await ask(plan, view.loaded)))
   for (const text of warnings) request.onEvent({ kind: 'warning', text })

@@ -196,6 +196,8 @@ export const preflightMessages = defineMessages('preflight', {
     `${node} refuses ${command}, so it is not known whether the data would be as safe after this change.`,
   settingsDiffer: (node: string, other: string, names: string) =>
     `These settings differ between ${node} and ${other}, whose place it could take: ${names}.`,
+  nodesFileUntested: (node: string, error: string) =>
+    `[ERR] ${node} would exit at this change if it cannot write its nodes.conf, and refuses the CLUSTER SAVECONFIG that tests it: ${error}`,
   sharesFile: (replica: string, other: string) =>
     `${replica} has the same RDB file as ${other}, and would overwrite it with another shard's keys. First give each a directory of its own, as slotscope doctor describes.`,
   backlogTooLarge: (primary: string, free: string, size: string) =>

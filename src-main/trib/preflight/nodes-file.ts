@@ -1,6 +1,8 @@
+import type { Message } from '../../shared/message.ts'
 import type { LoadedNode } from '../cluster-view.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { preflightMessages } from '../messages/preflight.ts'
+import type { OperationPlan } from '../plan/operation-plan.ts'
 import type { Step } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -34,22 +36,29 @@ export function hasDiskError(info: ReadonlyMap<string, string> | undefined): boo
 /**
  * Every node writes nodes.conf at each vote or change of the topology, and exits if it cannot (clusterSaveConfigOrDie), with all the keys
  * that it could not save. CLUSTER SAVECONFIG tries the same, and only replies with an error.
- * @param isDryRun try it only where a save has failed
+ * A dry run tries it only where a save has failed.
  * @throws TribRefusal TARGET_REFUSES
  */
 export async function refuseUnwritableNodesFiles(
-  steps: readonly Step[],
+  { kind, steps }: Pick<OperationPlan, 'kind' | 'steps'>,
   members: readonly LoadedNode[],
   isDryRun = false,
 ): Promise<void> {
   if (!changesTopology(steps)) return
-  const errors = await Promise.all(members.map(({ node }) => unlessGone(() => saveErrorAt(node, isDryRun))))
-  const lines = errors.flatMap((error, i) => (error ? [preflightMessages.wouldExit(members[i]!.node.name, error)] : []))
+  const faults = await Promise.all(
+    members.map(({ node }) => unlessGone(() => faultAt(node, isDryRun, kind === 'spread'))),
+  )
+  const lines = faults.filter((fault) => fault !== undefined)
   if (lines.length > 0) throw new TribRefusal('TARGET_REFUSES', lines)
 }
 
-async function saveErrorAt(node: TribNode, isDryRun: boolean): Promise<string | undefined> {
-  if (isDryRun && !hasDiskError(await infoOf(node, 'persistence'))) return undefined
+async function faultAt(node: TribNode, isDryRun: boolean, needsProof: boolean): Promise<Message | undefined> {
+  const hasFailed = hasDiskError(await infoOf(node, 'persistence'))
+  if (isDryRun && !hasFailed) return undefined
   const reply = await node.send(['CLUSTER', 'SAVECONFIG'])
-  return reply.type === 'error' && reply.message.includes('error saving') ? reply.message : undefined
+  if (reply.type !== 'error') return undefined
+  if (reply.message.includes('error saving')) return preflightMessages.wouldExit(node.name, reply.message)
+  return !isDryRun && (hasFailed || needsProof)
+    ? preflightMessages.nodesFileUntested(node.name, reply.message)
+    : undefined
 }

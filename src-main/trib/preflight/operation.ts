@@ -108,7 +108,8 @@ export async function recheckMembers(
     nodes,
     nodes.members.map(({ nodeId }) => nodeId),
   )
-  await refuseUnwritableNodesFiles(steps, members)
+  const left = { kind: past.header.plan.kind, steps }
+  await refuseUnwritableNodesFiles(left, members)
   if (direction === 'back') return
   // A replica that has moved has its former shard's keys until it syncs.
   const keepers = members.filter(({ myself }) => myself.role === 'primary')
@@ -116,7 +117,7 @@ export async function recheckMembers(
     if (electableIds.includes(member.myself.nodeId) && !keepers.includes(member))
       await refuseLastCopies(member, { keepers })
   await refuseUnsafeReplicaMoves(steps, members)
-  await refuseUnfitSuccessors({ kind: past.header.plan.kind, steps }, members, {
+  await refuseUnfitSuccessors(left, members, {
     onEvent,
     signal,
     allowsEviction: settings.allowsEviction === true,

@@ -125,6 +125,8 @@ export const preflightZh: Translations['preflight'] = {
   migrationRunning: (target) => `槽正在原子迁移到 ${target}，故障转移会中止该迁移。请先等它完成。`,
   notCompared: (node, command) => `${node} 拒绝执行 ${command}，因此无法确认变更后数据是否同样安全。`,
   settingsDiffer: (node, other, names) => `${node} 可能接替 ${other}，但两者的这些设置不同：${names}。`,
+  nodesFileUntested: (node, error) =>
+    `如果 ${node} 写不了 nodes.conf，它会在这次变更时退出，而它拒绝了用于检测的 CLUSTER SAVECONFIG：${error}`,
   sharesFile: (replica, other) =>
     `${replica} 与 ${other} 使用同一个 RDB 文件，会用另一个分片的键覆盖它。请先按 slotscope doctor 的说明为它们分别设置目录。`,
   backlogTooLarge: (primary, free, size) =>

@@ -17,6 +17,8 @@ import { configSet, KEEP_SETTINGS, MB, megabytes } from './helpers/steps.ts'
 /** A full node drops just below its limit whenever a client's buffers are freed. */
 const HOVER_SHARE = 0.02
 const HOVER_BYTES = MB
+/** Eviction does not keep up, or cannot free that much. */
+const FAR_OVER_SHARE = 1.5
 const FEW_SHARE = 0.05
 const MANY_BUFFER_BYTES = 10 * MB
 const QUOTED = ['used_memory', 'mem_clients_normal', 'maxmemory', 'maxmemory_policy', 'errorstat_OOM']
@@ -72,8 +74,8 @@ function problemAt(server: ServerSnapshot, deployment: Deployment): Problem | un
   if (canEvict(server, room))
     return {
       ...found,
-      severity: 'info',
-      impact: serverRuleMessages.evictedKeysMiss,
+      severity: share > FAR_OVER_SHARE ? 'warning' : 'info',
+      impact: share > FAR_OVER_SHARE ? serverRuleMessages.oomSoon : serverRuleMessages.evictedKeysMiss,
       cause: serverRuleMessages.evictsByPolicy(room.policy),
     }
   return { ...found, severity: 'warning', impact: serverRuleMessages.oomSoon }

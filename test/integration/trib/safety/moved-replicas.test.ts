@@ -232,6 +232,10 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
         .filter((line) => line.includes(NO_FAILOVER))
       expect(unbarring).toEqual([expect.stringMatching(/^# /)])
       expect(await problems(`spread --yes ${address}`)).toContain('error saving')
+      // Redis 6.2 cannot deny a subcommand.
+      if (kind === 'redis-6.2') return
+      await atAll(nodes, 'acl setuser default -cluster|saveconfig')
+      expect(await problems(`spread --yes ${address}`)).toContain('refuses the CLUSTER SAVECONFIG')
     })
 
     it('stays if it cannot save', async () => {

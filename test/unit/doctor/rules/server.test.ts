@@ -27,6 +27,11 @@ describe('a server', () => {
       { ...FULL, used_memory: 6e8, errorstat_OOM: 'count=2' },
       earlier({ errorstat_OOM: 'count=1' }),
     ],
+    [
+      'far over it despite eviction',
+      'warning memory-full',
+      { ...FULL, used_memory: 2e9, maxmemory_policy: 'allkeys-lru' },
+    ],
     ['full with unknown keys', 'info memory-full', { ...FULL, maxmemory_policy: 'volatile-lru' }],
     ['with a damaged number', '', { ...FULL, maxmemory: 'x' }],
     ['that cannot save', 'error save-failed', UNSAVED],
