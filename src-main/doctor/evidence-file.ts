@@ -75,6 +75,7 @@ const server = v.object({
   latencyEvents: slowEvents,
   clients: v.optional(v.array(fields)),
   migrationCount: v.optional(number),
+  clockOffsetMs: v.optional(number),
   certificateExpiresAtMs: v.optional(number),
   issuerExpiresAtMs: v.optional(number),
   groups: v.optional(v.array(v.object({ primary: fields, replicas: v.array(fields), sentinels: v.array(fields) }))),

@@ -25,7 +25,7 @@ export interface Rule {
   readonly backup?: 'needless' | 'harmful'
   /** While it has a finding, warnings and notes get no remedy that would need a backup. */
   readonly defersRemedies?: boolean
-  /** Its findings leave open which server has which shard's data. Other remedies rest on a guess then, so they are held. */
+  /** Its findings leave open which data a sync or failover would keep. Other remedies rest on a guess then, so they are held. */
   readonly holdsOtherRemedies?: boolean
   /** Its remedy repairs nothing, and only prevents a loss. So it gets the backup, but no decision. */
   readonly onlyProtects?: boolean

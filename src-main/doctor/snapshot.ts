@@ -73,6 +73,8 @@ export interface ServerSnapshot extends Sample {
   readonly clients?: readonly Fields[] | undefined
   /** Atomic slot migrations that have not ended. */
   readonly migrationCount?: number | undefined
+  /** By how much its clock is ahead of that of the machine that asked it. */
+  readonly clockOffsetMs?: number | undefined
   readonly certificateExpiresAtMs?: number | undefined
   /** Of the first authority in its certificate's chain to expire. */
   readonly issuerExpiresAtMs?: number | undefined

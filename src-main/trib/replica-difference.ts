@@ -10,6 +10,7 @@ import { repairMessages } from './messages/repair.ts'
 import { valueTexts } from './mover/value-texts.ts'
 import { readNodeKeys } from './node-keys.ts'
 import { settingOf } from './node-settings.ts'
+import { clockAhead, MAX_SKEW_MS } from './preflight/clocks.ts'
 import { hasKeyPatterns } from './preflight/key-rights.ts'
 import { roomAt } from './preflight/room.ts'
 import { readPortions } from './read-portions.ts'
@@ -71,6 +72,9 @@ export async function librariesOfBoth(pair: Pair): Promise<[Libraries, Libraries
 export async function* readableDatabases(pair: Pair): AsyncGenerator<Pair> {
   for (const node of pair) if (await hasKeyPatterns(node)) throw unreadable(repairMessages.keysNotAllowed(node.name))
   await refuseHiddenKeys(pair[0])
+  // A replica also hides the keys that have expired by its own clock.
+  const skew = await clockAhead(...pair, MAX_SKEW_MS)
+  if (skew) throw skew
   const sizes = (await Promise.all(pair.map(databaseSizes))).flat()
   for (const database of new Set(sizes.map((size) => size.database))) {
     const selected: Pair = [await pair[0].inDatabase(database), await pair[1].inDatabase(database)]

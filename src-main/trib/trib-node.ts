@@ -80,8 +80,8 @@ export class TribNode {
   async answersWithoutLogin(): Promise<boolean> {
     try {
       const visitor = await TribNode.connect(this.address, { ...this.access, credentials: undefined })
-      const reply = await visitor.send(['PING']).finally(() => visitor.close())
-      return reply.type !== 'error' || !reply.message.startsWith('NOAUTH')
+      const reply = await visitor.send(['DBSIZE']).finally(() => visitor.close())
+      return reply.type !== 'error' || !/^(NOAUTH|NOPERM)/.test(reply.message)
     } catch (error) {
       if (error instanceof ConnectFailure && error.reason === 'no-auth') return false
       throw error

@@ -6,10 +6,11 @@ import { itemsOf, pairsOf } from '../../metrics/tables/survey.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { textFromBytes } from '../../shared/text.ts'
 import { askHello } from '../../topology/ask.ts'
+import { numberAt } from '../fields.ts'
 import type { Fields, MonitoredGroup, ServerSnapshot } from '../snapshot.ts'
 import type { ServerAsker } from './server-asker.ts'
 
-type LiveSample = Pick<ServerSnapshot, 'info' | 'clusterInfo' | 'view' | 'viewSource' | 'groups'>
+type LiveSample = Pick<ServerSnapshot, 'info' | 'clusterInfo' | 'view' | 'viewSource' | 'groups' | 'clockOffsetMs'>
 /** The time is that of INFO, whose counters give the rates. */
 export type TimedSample = LiveSample & { readonly atMs: number }
 
@@ -21,7 +22,10 @@ const UNWANTED_INFO =
 /** @throws ConnectFailure */
 export async function readSample(asker: ServerAsker): Promise<TimedSample> {
   const reply = await asker.ask('INFO', 'all')
-  return { atMs: performance.now(), ...(await sampleWith(reply, asker)) }
+  const [atMs, nowMs] = [performance.now(), Date.now()]
+  const sample = await sampleWith(reply, asker)
+  const timeUs = numberAt(sample.info, 'server_time_usec')
+  return { atMs, ...sample, ...(timeUs && { clockOffsetMs: Math.floor(timeUs / 1000) - nowMs }) }
 }
 
 async function sampleWith(reply: RespValue | undefined, asker: ServerAsker): Promise<LiveSample> {

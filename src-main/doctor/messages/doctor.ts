@@ -18,7 +18,7 @@ export const doctorMessages = defineMessages('doctor', {
   otherFaultsFirst: (rules: string) =>
     `Deal with ${rules} first, and run the doctor again. The next step starts syncs or failovers, which can lose data beside another fault.`,
   conflictFirst: (rule: string) =>
-    `Deal with the finding ${rule} first, and run the doctor again. Until then it is not known which server has which data, so the next steps can keep the wrong copy.`,
+    `Deal with the finding ${rule} first, and run the doctor again. Until then it is not known which data the next steps would keep.`,
   lacksLaterWrites: 'Before a running primary is replaced by force, stop its writes and back it up again.',
   stillTakesWrites: (primary: string) =>
     `${primary} still runs, and the promotion discards whatever it accepts until then. So run the next commands one at a time.`,
@@ -79,7 +79,7 @@ export const doctorMessages = defineMessages('doctor', {
   stopSyncing: (node: string) =>
     `${node} keeps trying to sync, and drops its keys if that succeeds. So first give it a login that fails. A sync that has begun would go on: unless this node’s INFO shows loading:1, end it right afterwards with CLIENT KILL TYPE replica at its primary. Back this node up at once, and repair nothing while its primary’s INFO lists it.`,
   closeReplicaFirst: (nodes: string) =>
-    `Unlike at the primary, no login is needed at ${nodes}, so anyone who can connect could read the data and masterauth there. First set a password for the default user there, and end its open connections with CLIENT KILL USER default.`,
+    `Unlike elsewhere in the shard, no login is needed at ${nodes}, so anyone who can connect could read the data and masterauth there. First give it the same protection: a password or fewer rights for the default user, or client certificates on all ports. Then end its open connections with CLIENT KILL USER default.`,
   makeRoomForBacklog: 'Raise its maxmemory before a replica connects, or it will evict keys or refuse writes.',
   checkNodesFiles:
     'A node that cannot write its nodes.conf exits at any change of the cluster, so CLUSTER SAVECONFIG must answer OK at each first.',

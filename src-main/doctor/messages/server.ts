@@ -47,6 +47,15 @@ export const serverRuleMessages = defineMessages('serverRule', {
   checkSaveChild:
     'The server’s log names the child’s pid. Look at its state with ps, and repair what it waits for. Do not restart the server: that loses all that is not saved.',
   mayExitAtChange: 'If it cannot write its nodes.conf either, it exits at the next change of the cluster.',
+  clockSkew: (nodes: string) => `The clock is off at ${nodes}.`,
+  clockSkewImpact:
+    'Keys expire early once a node takes over whose clock is ahead of its primary’s, and late if it is behind.',
+  clockSkewCause:
+    'Expiry times are replicated and saved as absolute times, and each server reads them by its own clock.',
+  clockAhead: (node: string, time: string) => `${node}: ${time} ahead of the others`,
+  clockBehind: (node: string, time: string) => `${node}: ${time} behind the others`,
+  correctClock:
+    'Find out which clock is right, and correct the wrong one before any failover or restart. If you set a primary’s clock forward, its keys lose that much of their time to live, and those with less are deleted: extend their expiries first, or correct it gradually.',
   endSaveChild:
     'If it does not go on, end the child with kill -USR1, and not the server. Any other signal counts as a failed save, so first set stop-writes-on-bgsave-error to no: otherwise a primary refuses writes and a replica exits. Then run BGSAVE, and set that back once it has succeeded.',
   cannotSave: (node: string) => `${node} cannot save its data to disk.`,

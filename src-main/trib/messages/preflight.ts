@@ -183,7 +183,7 @@ export const preflightMessages = defineMessages('preflight', {
   appliesNothing: (replica: string) =>
     `${replica} applies no writes of its primary. If it is under CLIENT PAUSE, end that with CLIENT UNPAUSE.`,
   needsNoLogin: (node: string, primary: string) =>
-    `Unlike ${primary}, ${node} needs no login, so anyone who can connect to it could read the data. Set a password for its default user first.`,
+    `Unlike ${primary}, ${node} needs no login, so anyone who can connect to it could read the data. Give it the same protection first.`,
   aofWouldSkip: (node: string) =>
     `${node} would skip the writes of transactions and scripts when it loads its append-only file, because its default user lacks rights.`,
   commandDiffers: (node: string, primary: string, command: string) =>

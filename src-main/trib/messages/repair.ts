@@ -128,6 +128,10 @@ export const repairMessages = defineMessages('repair', {
     `    ${successor} has replaced ${former} in a failover, so the files of ${former} lack any writes that it has taken since. If you made that failover on purpose, do not bring the old data back.`,
   hasLaterWrites: (node: string) => `    ${node} has writes that the primary has lost.`,
   eitherMayBeLater: '    Each may have writes that the other lacks. Look which has the later data.',
+  raiseLimitFirst: (node: string) =>
+    `    Raise the maxmemory of ${node} before you go on. It is too low for these keys, so as their primary it would evict some or refuse writes.`,
+  diagnoseFirst: (node: string) =>
+    `    Give slotscope doctor all addresses, and first correct the settings, clock or disk of ${node} if it reports them.`,
   takeOverFirst: (node: string) =>
     `    To keep them, send CLUSTER FAILOVER TAKEOVER to ${node}, and run fix again. The primary then drops its own. If fix then names only that old primary, add --accept-data-loss.`,
   copyDataFirst: (node: string, primary: string) =>

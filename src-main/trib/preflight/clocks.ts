@@ -8,13 +8,25 @@ import type { TribNode } from '../trib-node.ts'
 import { readActivity } from '../verify/activity.ts'
 
 const MAX_AHEAD_MS = 2000
+/** For checks that would hold up a repair, or that go by this machine's clock. */
+export const MAX_SKEW_MS = 30_000
 
 /** A replica has its primary's expiry times, and goes by its own clock once it has taken over. @throws ConnectFailure */
-export async function clockAhead(replica: TribNode, primary: TribNode): Promise<TribRefusal | undefined> {
-  const aheadMs = (await clockDifferenceMs(primary, replica)) ?? 0
-  if (aheadMs <= MAX_AHEAD_MS) return undefined
+export async function clockAhead(
+  replica: TribNode,
+  primary: TribNode | undefined,
+  limitMs = primary ? MAX_AHEAD_MS : MAX_SKEW_MS,
+): Promise<TribRefusal | undefined> {
+  const aheadMs = primary
+    ? ((await clockDifferenceMs(primary, replica)) ?? 0)
+    : (unixTimeMs(await replica.send(['TIME'])) ?? 0) - Date.now()
+  if (aheadMs <= limitMs) return undefined
   return new TribRefusal('NOT_SYNCED', [
-    preflightMessages.replicaClockAhead(replica.name, durationText(aheadMs), primary.name),
+    preflightMessages.replicaClockAhead(
+      replica.name,
+      durationText(aheadMs),
+      primary?.name ?? preflightMessages.thisMachine,
+    ),
     preflightMessages.setClocks,
   ])
 }

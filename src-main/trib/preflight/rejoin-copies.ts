@@ -61,7 +61,7 @@ export function misdirected(holders: readonly Holder[]): Sync[] {
 }
 
 /** Its replicas, the primaries that may lose their slots to it, and their replicas. None if it will lose its own. */
-export function followersOf(primary: Holder, holders: readonly Holder[]): Holder[] {
+export function followersOf<N extends Pick<Holder, 'myself'>>(primary: N, holders: readonly N[]): N[] {
   const rivals = rivalsOf(primary, holders)
   if (rivals.some(({ myself }) => BigInt(myself.configEpoch) > BigInt(primary.myself.configEpoch))) return []
   // A replica that was down during a failover still follows the former primary, which is a replica itself now.
@@ -72,7 +72,7 @@ export function followersOf(primary: Holder, holders: readonly Holder[]): Holder
 }
 
 /** The primaries that claim exactly its slots, as after a failover that one of them has missed. */
-export function rivalsOf(primary: Holder, holders: readonly Holder[]): Holder[] {
+export function rivalsOf<N extends Pick<Holder, 'myself'>>(primary: N, holders: readonly N[]): N[] {
   const slots = rangesText(primary.myself.slotRanges)
   return holders.filter((other) => other !== primary && slots !== '' && rangesText(other.myself.slotRanges) === slots)
 }

@@ -3,7 +3,7 @@ import type { FoundNode } from '../join/node-search.ts'
 import { repairMessages } from '../messages/repair.ts'
 import { tribMessages } from '../messages/trib.ts'
 import { TribRefusal } from '../refusal.ts'
-import { primaryAmong } from '../steps/elections.ts'
+import { followersOf } from './rejoin-copies.ts'
 import { missingLogin } from './weaker-nodes.ts'
 
 /** One server may answer at several addresses. Two that were started from copies of one volume have one id too. @throws TribRefusal, ConnectFailure */
@@ -22,9 +22,9 @@ export async function refuseDuplicateIds(members: readonly FoundNode[]): Promise
 
 /** A pod can come back without its ACL file. @throws TribRefusal, ConnectFailure */
 export async function refuseOpenReplicas(members: readonly FoundNode[]): Promise<void> {
-  for (const member of members) {
-    const primary = primaryAmong(members, member)
-    const lack = primary && (await missingLogin(member.node, primary.node))
-    if (lack) throw new TribRefusal('TARGET_REFUSES', [tribMessages.error(lack)])
-  }
+  for (const primary of members.filter(({ myself }) => myself.role === 'primary'))
+    for (const { node } of followersOf(primary, members)) {
+      const lack = await missingLogin(node, primary.node)
+      if (lack) throw new TribRefusal('TARGET_REFUSES', [tribMessages.error(lack)])
+    }
 }

@@ -14,6 +14,7 @@ import { missingMovedKeys } from '../last-copies.ts'
 import { repairMessages } from '../messages/repair.ts'
 import { TribRefusal } from '../refusal.ts'
 import { followersOf, isFound, misdirected, rivalsOf, withCopy, type Holder, type Sync } from './rejoin-copies.ts'
+import { countedBytesIn, roomIn } from './room.ts'
 
 export interface Risk {
   /** The node whose data would go. */
@@ -145,6 +146,7 @@ function droppedCopies(primary: Holder, holders: readonly Holder[]): Risk[] {
       ...(wasReplaced ? [repairMessages.wasReplaced(node.name, primary.node.name)] : []),
       isLatest ? repairMessages.hasLaterWrites(node.name) : repairMessages.eitherMayBeLater,
       repairMessages.secureBoth,
+      ...beforeKeeping(follower, canTakeOver ? follower : primary),
       canTakeOver
         ? repairMessages.takeOverFirst(node.name)
         : repairMessages.copyDataFirst(node.name, primary.node.name),
@@ -156,6 +158,15 @@ function droppedCopies(primary: Holder, holders: readonly Holder[]): Risk[] {
       comparable: isUnknown && !follower.hasOtherKeys ? [follower, primary] : undefined,
     }
   })
+}
+
+/** The user takes the next step by hand, so none of the checks of a failover run. */
+function beforeKeeping({ info }: Holder, keeper: Holder): Message[] {
+  const isTooSmall = countedBytesIn(info) > (roomIn(keeper.info)?.limitBytes ?? Infinity)
+  return [
+    ...(isTooSmall ? [repairMessages.raiseLimitFirst(keeper.node.name)] : []),
+    repairMessages.diagnoseFirst(keeper.node.name),
+  ]
 }
 
 /** An append-only file without a base was made at this start, so the node has loaded nothing. Otherwise that may have happened earlier. */

@@ -111,7 +111,7 @@ export async function successorFaults(replica: TribNode, primary: TribNode | und
   return [
     primary && (await divergenceOf(replica, primary)),
     primary && (await lackOfEntries(replica, primary)),
-    primary && (await clockAhead(replica, primary)),
+    await clockAhead(replica, primary),
     await evictionsOf(replica),
     await lackOfDisk(replica),
     await lackOfRoom(replica, primary),

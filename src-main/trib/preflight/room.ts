@@ -38,7 +38,7 @@ export async function countedBytesAt(node: TribNode): Promise<number> {
   return countedBytesIn(await memoryFacts(node))
 }
 
-function countedBytesIn(facts: ReadonlyMap<string, string> | undefined): number {
+export function countedBytesIn(facts: ReadonlyMap<string, string> | undefined): number {
   return Number(facts?.get('used_memory') ?? 0) - Number(facts?.get('mem_not_counted_for_evict') ?? 0)
 }
 

@@ -2,7 +2,7 @@ import { replyBytes, replyItems } from '../../resp/reply-value.ts'
 import { asciiUpper } from '../../shared/ascii.ts'
 import type { Message } from '../../shared/message.ts'
 import { wouldSkipWrites } from '../../topology/replication/aof-rights.ts'
-import { needsNoLogin } from '../../topology/replication/login.ts'
+import { ANONYMOUS_ACCESS, anonymousAccess } from '../../topology/replication/login.ts'
 import { lackingCommands } from '../command-calls.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { preflightMessages } from '../messages/preflight.ts'
@@ -10,6 +10,7 @@ import { settingsOf } from '../node-settings.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
 import { persistenceOf } from './persistence.ts'
+import { roomAt } from './room.ts'
 import { differentUsers, usersOf } from './users.ts'
 
 /** These are replicated without having the `write` flag. */
@@ -21,7 +22,7 @@ const NEEDED_READS = [
   ['MODULE', 'LIST'],
   ['COMMAND', 'INFO', 'set'],
 ]
-/** They decide what survives a crash, which writes are accepted and replicated, and who may connect. Memory has checks of its own. */
+/** They decide what survives a crash, which writes are accepted and replicated, and who may connect. */
 const SHARD_SETTINGS = [
   'appendonly',
   'appendfsync',
@@ -65,20 +66,27 @@ export async function unreadableFacts(node: TribNode): Promise<Message | undefin
 
 /** Says so if clients or the data could fare otherwise at this node than at the other. @throws ConnectFailure */
 export async function differenceFrom(other: TribNode, node: TribNode): Promise<Message | undefined> {
-  const [own, theirs] = await Promise.all([settingsOf(node, SHARD_SETTINGS), settingsOf(other, SHARD_SETTINGS)])
-  const names = SHARD_SETTINGS.filter((name) => own.has(name) && theirs.has(name) && own.get(name) !== theirs.get(name))
+  // `earlierEviction` judges a node that evicts, and one without a limit refuses nothing.
+  const mayRefuseWrites = (await roomAt(node))?.policy.startsWith('allkeys') === false
+  const compared = mayRefuseWrites ? [...SHARD_SETTINGS, 'maxmemory', 'maxmemory-policy'] : SHARD_SETTINGS
+  const [own, theirs] = await Promise.all([settingsOf(node, compared), settingsOf(other, compared)])
+  const names = compared.filter((name) => own.has(name) && theirs.has(name) && own.get(name) !== theirs.get(name))
   if (names.length > 0) return preflightMessages.settingsDiffer(node.name, other.name, names.join(', '))
   return (await differentUsers(other, [node]))[0]
 }
 
 /** @throws ConnectFailure */
 export async function missingLogin(node: TribNode, primary: TribNode): Promise<Message | undefined> {
-  const isExposed = (await isOpen(node)) && !(await isOpen(primary))
+  const isExposed = (await accessAt(node)) > (await accessAt(primary))
   return isExposed ? preflightMessages.needsNoLogin(node.name, primary.name) : undefined
 }
 
-async function isOpen(node: TribNode): Promise<boolean> {
-  return needsNoLogin({ users: await usersOf(node) }) ?? node.answersWithoutLogin()
+async function accessAt(node: TribNode): Promise<number> {
+  const known = anonymousAccess({
+    users: await usersOf(node),
+    config: await settingsOf(node, ['port', 'tls-auth-clients']),
+  })
+  return known ?? ANONYMOUS_ACCESS[(await node.answersWithoutLogin()) ? 'allKeys' : 'none']
 }
 
 async function skipsWritesAtStart(node: TribNode): Promise<boolean> {

@@ -117,7 +117,7 @@ export const preflightZh: Translations['preflight'] = {
   appliesNothing: (replica) =>
     `${replica} 没有应用主节点的写入。如果它处于 CLIENT PAUSE 状态，请用 CLIENT UNPAUSE 解除。`,
   needsNoLogin: (node, primary) =>
-    `与 ${primary} 不同，${node} 无需登录，任何能连接它的人都能读取数据。请先为它的 default 用户设置密码。`,
+    `与 ${primary} 不同，${node} 无需登录，任何能连接它的人都能读取数据。请先给它同样的保护。`,
   aofWouldSkip: (node) => `${node} 的 default 用户权限不足，加载 AOF 文件时会跳过事务和脚本中的写入。`,
   commandDiffers: (node, primary, command) =>
     `${node} 和 ${primary} 中只有一个认识名为 ${command} 的命令，而副本会跳过不认识的写入。请比较它们的版本和 rename-command 配置。`,

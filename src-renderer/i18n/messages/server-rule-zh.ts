@@ -38,6 +38,13 @@ export const serverRuleZh: Translations['serverRule'] = {
   checkSaveChild:
     '服务器日志中有子进程的 pid。用 ps 查看它的状态，并修复它所等待的对象。不要重启服务器，否则会丢失所有未保存的数据。',
   mayExitAtChange: '如果它也写不了 nodes.conf，就会在集群下次变更时退出。',
+  clockSkew: (nodes) => `${nodes} 的时钟有偏差。`,
+  clockSkewImpact: '时钟比主节点快的节点接管后，键会提前过期；较慢则会延后过期。',
+  clockSkewCause: '过期时间以绝对时间复制和保存，每台服务器都按自己的时钟解读。',
+  clockAhead: (node, time) => `${node}：比其他时钟快 ${time}`,
+  clockBehind: (node, time) => `${node}：比其他时钟慢 ${time}`,
+  correctClock:
+    '请确认哪个时钟是准确的，并在故障转移或重启之前校正。调快主节点的时钟会相应缩短键的剩余生存时间，不足的键会被删除：请先延长其过期时间，或逐步校正。',
   endSaveChild:
     '如果仍无进展，请用 kill -USR1 结束子进程，不要结束服务器。其他信号都会被算作保存失败，因此须先把 stop-writes-on-bgsave-error 设为 no，否则主节点会拒绝写入，副本会退出。然后执行 BGSAVE，成功后再改回该设置。',
   cannotSave: (node) => `${node} 无法把数据保存到磁盘。`,

@@ -64,6 +64,12 @@ describePods((story) => {
     })
   })
 
+  story('fix asks for room before it advises a takeover', async (pods, cluster) => {
+    await pods[2].kill('dump.rdb')
+    await moveAll(cluster, (pod) => (pod === pods[3] ? ['--maxmemory', '100kb'] : []))
+    expect(await fix(pods)).toEqual({ code: 1, text: expect.stringMatching(/Raise the maxmemory.*TAKEOVER/s) })
+  })
+
   story('fix fails if a replica gets no link after the nodes have joined', async (pods, cluster) => {
     await moveAll(cluster, () => ['--masterauth', 'outdated'])
     expect(await fix(pods)).toEqual({ code: 1, text: expect.stringContaining('masterauth') })

@@ -3,6 +3,7 @@ import { aofSkipsWrites } from './aof-skips-writes.ts'
 import { busBuffers } from './bus-buffers.ts'
 import { busyScript } from './busy-script.ts'
 import { certificateExpiry } from './certificate-expiry.ts'
+import { clockSkew } from './clock-skew.ts'
 import { connectionStorm } from './connection-storm.ts'
 import { evictions } from './evictions.ts'
 import { forkMemory } from './fork-memory.ts'
@@ -24,6 +25,7 @@ export const SERVER_RULES: readonly Rule[] = [
   busBuffers,
   busyScript,
   certificateExpiry,
+  clockSkew,
   connectionStorm,
   evictions,
   forkMemory,

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { isMissing } from '../../../tools/support/program.ts'
+import { diagnoseLive } from '../../../tools/support/doctor.ts'
 import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { variants } from '../../../tools/support/tier.ts'
@@ -53,6 +54,9 @@ it.skipIf(isKindMissing('redis-8.8', WHAT) || isMissing(FAKETIME, WHAT))(
         cluster.ids[0]!,
         '--yes',
       ),
+    )
+    expect(await diagnoseLive([cluster.address(0)])).toContainEqual(
+      expect.objectContaining({ rule: 'clock-skew', nodes: [`127.0.0.1:${replica.port}`] }),
     )
     expect(await cluster.trib('failover', `127.0.0.1:${replica.port}`, '--yes')).toMatchObject({
       code: 1,

@@ -197,6 +197,8 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       expect(await problems(line)).toMatch(/users.*ops/)
       await atAll(replicas, 'config set appendfsync no')
       expect(await problems(line)).toContain('appendfsync')
+      await atAll(replicas, 'config set maxmemory 100mb')
+      expect(await problems(line)).toContain('appendfsync, maxmemory')
     })
 
     it('is in the zone of its host', async () => {

@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest'
+import { english } from '../../../src-main/shared/message.ts'
+import { fields, findingsOf, server, snapshot } from '../../tools/support/snapshots.ts'
+
+const OPEN = 'on nopass ~* &* +@all'
+const REPLICA = { role: 'slave', master_host: 'a', master_port: 1, master_link_status: 'down' }
+
+it.each([
+  [OPEN, {}, OPEN, undefined],
+  ['on nopass ~* -@all', {}, OPEN, 'b:1'],
+  ['on nopass ~* -@all +ping', {}, OPEN, 'b:1'],
+  ['on nopass ~public:* +@all', {}, OPEN, 'b:1'],
+  [OPEN, { port: 0, 'tls-auth-clients': 'yes' }, OPEN, 'b:1'],
+  [OPEN, {}, 'on ~* &* +@all', 'a:1'],
+])('before it links a primary with %j and %j to a replica with %j, it closes %s', (own, config, theirs, exposed) => {
+  const servers = [
+    { ...server('a:1', { info: { role: 'master' }, config }), users: fields({ default: own }) },
+    { ...server('b:1', { info: REPLICA }), users: fields({ default: theirs }) },
+  ]
+  const texts = findingsOf(snapshot(servers)).flatMap(({ remedy }) => remedy.map(({ text }) => english(text)))
+  expect(/no login is needed at (\S+),/.exec(texts.join())?.[1]).toBe(exposed)
+})
