@@ -1,6 +1,6 @@
 import { formatAddress } from '../../shared/address.ts'
-import { least } from '../../shared/extremes.ts'
-import { anonymousAccess, loginOutcome } from '../../topology/replication/login.ts'
+import { loginOutcome } from '../../topology/replication/login.ts'
+import { isMoreOpen } from '../../topology/replication/open-access.ts'
 import type { Deployment, Shard } from '../deployment.ts'
 import type { RemedyStep } from '../finding.ts'
 import type { Member } from '../member.ts'
@@ -16,7 +16,7 @@ export function beforeLinkingOpenReplicas({ primary, replicas }: Shard): RemedyS
     return linkState(link) !== 'up' || !['accepted', 'unknown'].includes(loginOutcome(link))
   })
   // A remedy may also reverse their roles.
-  const nodes = needsRepair ? [primary, ...replicas] : []
+  const nodes = needsRepair ? [primary, ...replicas].filter(({ server }) => server?.users ?? server?.config) : []
   const exposed = moreOpen(nodes, nodes)
   return exposed.length === 0
     ? []
@@ -36,6 +36,5 @@ export function beforeAddingOpenNode({ plan, isFallback }: RemedyStep, { members
 }
 
 function moreOpen(nodes: readonly Member[], others: readonly Member[]): Member[] {
-  const strictest = least(others.map((other) => anonymousAccess(toldBy(other)) ?? Infinity))
-  return nodes.filter((node) => (anonymousAccess(toldBy(node)) ?? 0) > strictest)
+  return nodes.filter((node) => others.some((other) => isMoreOpen(toldBy(node), toldBy(other))))
 }

@@ -57,18 +57,3 @@ function mayRun(rules: readonly string[], command: string): boolean {
   const last = rules.findLast((rule) => /^[+-]/.test(rule) && [command, ...CATEGORIES].includes(rule.slice(1)))
   return last?.startsWith('+') === true || rules.some((rule) => rule.startsWith('('))
 }
-
-/** How much a client may do without a password or certificate. */
-export const ANONYMOUS_ACCESS = { none: 0, someCommands: 1, someKeys: 2, allKeys: 3 } as const
-
-/** Without the users, by `requirepass`. */
-export function anonymousAccess({ users, config }: LoginFacts): number | undefined {
-  const { none, someCommands, someKeys, allKeys } = ANONYMOUS_ACCESS
-  if (config?.get('port') === '0' && config.get('tls-auth-clients') === 'yes') return none
-  if (users === undefined) return config?.has('requirepass') ? (config.get('requirepass') ? none : allKeys) : undefined
-  const rules = users.get('default')?.split(' ') ?? []
-  const has = (pattern: RegExp): boolean => rules.some((rule) => pattern.test(rule))
-  if (!has(/^on$/) || !has(/^nopass$/) || !has(/^\(?\+/)) return none
-  if (!has(/^\(?(~|%R)/)) return someCommands
-  return has(/^(%R)?~\*$/) && has(/^\+@(all|read)$/) && !has(/^-@read$/) ? allKeys : someKeys
-}

@@ -2,7 +2,7 @@ import { replyBytes, replyItems } from '../../resp/reply-value.ts'
 import { asciiUpper } from '../../shared/ascii.ts'
 import type { Message } from '../../shared/message.ts'
 import { wouldSkipWrites } from '../../topology/replication/aof-rights.ts'
-import { ANONYMOUS_ACCESS, anonymousAccess } from '../../topology/replication/login.ts'
+import { isMoreOpen, type AccessFacts } from '../../topology/replication/open-access.ts'
 import { lackingCommands } from '../command-calls.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { preflightMessages } from '../messages/preflight.ts'
@@ -77,16 +77,13 @@ export async function differenceFrom(other: TribNode, node: TribNode): Promise<M
 
 /** @throws ConnectFailure */
 export async function missingLogin(node: TribNode, primary: TribNode): Promise<Message | undefined> {
-  const isExposed = (await accessAt(node)) > (await accessAt(primary))
+  const isExposed = isMoreOpen(await accessAt(node), await accessAt(primary))
   return isExposed ? preflightMessages.needsNoLogin(node.name, primary.name) : undefined
 }
 
-async function accessAt(node: TribNode): Promise<number> {
-  const known = anonymousAccess({
-    users: await usersOf(node),
-    config: await settingsOf(node, ['port', 'tls-auth-clients']),
-  })
-  return known ?? ANONYMOUS_ACCESS[(await node.answersWithoutLogin()) ? 'allKeys' : 'none']
+async function accessAt(node: TribNode): Promise<AccessFacts> {
+  const [users, config] = await Promise.all([usersOf(node), settingsOf(node, ['port', 'tls-auth-clients'])])
+  return users ? { users, config } : { config, answersWithoutLogin: await node.answersWithoutLogin() }
 }
 
 async function skipsWritesAtStart(node: TribNode): Promise<boolean> {

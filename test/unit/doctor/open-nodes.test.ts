@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { english } from '../../../src-main/shared/message.ts'
+import { isMoreOpen } from '../../../src-main/topology/replication/open-access.ts'
 import { fields, findingsOf, server, snapshot } from '../../tools/support/snapshots.ts'
 
 const OPEN = 'on nopass ~* &* +@all'
@@ -15,8 +16,14 @@ it.each([
 ])('before it links a primary with %j and %j to a replica with %j, it closes %s', (own, config, theirs, exposed) => {
   const servers = [
     { ...server('a:1', { info: { role: 'master' }, config }), users: fields({ default: own }) },
-    { ...server('b:1', { info: REPLICA }), users: fields({ default: theirs }) },
+    { ...server('b:1', { info: REPLICA, config: { port: 1 } }), users: fields({ default: theirs }) },
   ]
   const texts = findingsOf(snapshot(servers)).flatMap(({ remedy }) => remedy.map(({ text }) => english(text)))
   expect(/no login is needed at (\S+),/.exec(texts.join())?.[1]).toBe(exposed)
+})
+
+it('takes a certificate for no substitute for a password', () => {
+  const config = fields({ port: 0, 'tls-auth-clients': 'yes' })
+  const [open, closed] = [OPEN, 'on ~* +@all'].map((rules) => ({ config, users: fields({ default: rules }) }))
+  expect([isMoreOpen(open, closed), isMoreOpen(closed, open)]).toEqual([true, false])
 })

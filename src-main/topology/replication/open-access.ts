@@ -1,0 +1,33 @@
+import type { LoginFacts } from './login.ts'
+
+/** How much a client may do without a password. */
+const ACCESS = { none: 0, someCommands: 1, someKeys: 2, allKeys: 3 }
+
+export interface AccessFacts extends LoginFacts {
+  /** What a try has shown, where the users are not known. */
+  readonly answersWithoutLogin?: boolean | undefined
+}
+
+/** Whether a client without a password, or without a certificate either, could do more at the first server than at the second. */
+export function isMoreOpen(one: AccessFacts, other: AccessFacts): boolean {
+  const hasOnlyOtherCertificates = needsCertificate(other) === true && needsCertificate(one) === false
+  const allowed = hasOnlyOtherCertificates ? ACCESS.none : (accessOf(other) ?? ACCESS.allKeys)
+  return (accessOf(one) ?? ACCESS.none) > allowed
+}
+
+function needsCertificate({ config }: AccessFacts): boolean | undefined {
+  return config?.has('port') ? config.get('port') === '0' && config.get('tls-auth-clients') === 'yes' : undefined
+}
+
+function accessOf({ users, config, answersWithoutLogin }: AccessFacts): number | undefined {
+  if (users !== undefined) return accessBy(users.get('default')?.split(' ') ?? [])
+  if (answersWithoutLogin === undefined && !config?.has('requirepass')) return undefined
+  return (answersWithoutLogin ?? config?.get('requirepass') === '') ? ACCESS.allKeys : ACCESS.none
+}
+
+function accessBy(rules: readonly string[]): number {
+  const has = (pattern: RegExp): boolean => rules.some((rule) => pattern.test(rule))
+  if (!has(/^on$/) || !has(/^nopass$/) || !has(/^\(?\+/)) return ACCESS.none
+  if (!has(/^\(?(~|%R)/)) return ACCESS.someCommands
+  return has(/^(%R)?~\*$/) && has(/^\+@(all|read)$/) && !has(/^-@read$/) ? ACCESS.allKeys : ACCESS.someKeys
+}
