@@ -142,6 +142,8 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
   resharding: 'A reshard is under way.',
   mayBeInspected:
     'A slot is open and a client has just listed keys, but nothing moved. That is a slow tool, or somebody who is looking at an abandoned reshard. Run the doctor again in 30 s.',
+  tribIsIdle:
+    'trib is connected but silent, so it may be suspended or cut off. If so, end it and its connections, and run the doctor again: open slots are not checked meanwhile.',
   mayBeStuck:
     'It may be stuck: no key moved while the doctor watched, and MIGRATE has failed several times. If its tool shows errors, stop that tool, and run the doctor again.',
   reshardingCause: 'Slots are being moved between primaries. Let it finish: a repair would interfere.',

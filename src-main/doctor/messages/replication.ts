@@ -91,7 +91,7 @@ export const replicationRuleMessages = defineMessages('replicationRule', {
   grantReplication:
     'If only replicas use this user, give it the commands that replication needs. Otherwise create one for them: PSYNC copies all keys, whatever a user’s key patterns.',
   keepUsers:
-    'Keep the change across restarts: ACL SAVE with an aclfile, otherwise edit the user lines in the configuration file or command line. If these are generated, change their source. Turn off any user that only a replica has, unless it is meant to be there.',
+    'Keep the change across restarts: ACL SAVE with an aclfile, otherwise edit the user lines in the configuration file or command line. If these are generated, change their source. Turn off any user that only a replica has, unless it is meant to be there. Open connections stay logged in: where you have revoked a login or added a password, end them with CLIENT KILL USER.',
   clearMasterauth: 'If the primary should have a password, set it there again. Otherwise clear masterauth.',
   endPause:
     'An earlier remedy set masteruser to no-sync, to keep a sync from replacing the keys. Once these are safe, set masteruser and masterauth back, both to an empty value if the primary needs no login.',

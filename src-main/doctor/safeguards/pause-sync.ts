@@ -1,10 +1,11 @@
+import { listedReplicas } from '../../trib/mover/replicas-word.ts'
 import { hasDiskError } from '../../trib/preflight/nodes-file.ts'
 import { loginSettings, NO_USER } from '../../trib/switchover/pause-sync.ts'
 import type { RemedyStep } from '../finding.ts'
 import type { Member } from '../member.ts'
 import { doctorMessages } from '../messages/doctor.ts'
-import { linkState, toldBy } from '../rules/replication/helpers/links.ts'
-import { configSet } from '../rules/server/helpers/steps.ts'
+import { type Link, linkState, toldBy } from '../rules/replication/helpers/links.ts'
+import { commandAt, configSet } from '../rules/server/helpers/steps.ts'
 import type { ServerSnapshot } from '../snapshot.ts'
 
 export function cannotSave({ info }: ServerSnapshot): boolean {
@@ -24,9 +25,19 @@ export function maySyncSoon(replica: ServerSnapshot, primary: Member, awaitsRejo
   return (mayRun && !awaitsRejoin) || state === 'syncing' || hasDiskError(replica.info)
 }
 
-export function pauseSync(replica: ServerSnapshot): RemedyStep {
+export function pauseSync({ replica, primary }: Link): RemedyStep {
   const commands = loginOf(replica).flatMap(([name]) => configSet([replica], name, NO_USER))
+  if (canEndSync({ replica, primary })) commands.push(...commandAt([primary], 'CLIENT', 'KILL', 'TYPE', 'slave'))
   return { text: doctorMessages.stopSyncing(replica.address), commands }
+}
+
+/** Not if that would cut a working link too, or could leave empty a replica that loads from the socket. */
+function canEndSync(link: Link): boolean {
+  const listed = link.primary.info ? listedReplicas(link.primary.info) : []
+  const loadsFromDisk = link.replica.config?.get('repl-diskless-load') === 'disabled'
+  return (
+    loadsFromDisk && linkState(link) === 'syncing' && listed.length > 0 && listed.every(({ isOnline }) => !isOnline)
+  )
 }
 
 /** @param repair may give it a new login, which stays */

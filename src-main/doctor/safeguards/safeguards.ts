@@ -131,8 +131,8 @@ export class Safeguards {
     const steps = afterDiskCheck(prepared, this.#withDiskError, this.#mayChangeTopology(rule))
     const paused = [...new Set([...added, ...remedy].flatMap((step) => this.#securedBy(step, problem)))]
       .filter((member) => maySyncSoon(toldBy(member), this.#shardOf.get(member)!.primary, changes.some(isRejoin)))
-      .map(toldBy)
-    const all = [...steps, ...paused.flatMap((replica) => resumeSync(replica, steps))]
+      .map((member) => ({ replica: toldBy(member), primary: toldBy(this.#shardOf.get(member)!.primary) }))
+    const all = [...steps, ...paused.flatMap(({ replica }) => resumeSync(replica, steps))]
     return [...paused.map(pauseSync), ...all.toSpliced(afterUrgent(all), 0, ...this.#backup(effects, rule, steps))]
   }
 

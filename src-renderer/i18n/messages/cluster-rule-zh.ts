@@ -117,6 +117,8 @@ export const clusterRuleZh: Translations['clusterRule'] = {
   resharding: '重新分片正在进行。',
   mayBeInspected:
     '有槽处于打开状态，且刚有客户端列出过键，但没有数据移动。这可能是较慢的工具，也可能是有人在查看已中断的重新分片。请在 30 秒后再次诊断。',
+  tribIsIdle:
+    'trib 仍保持连接但没有任何动作，可能已被挂起或断网。如果是这样，请结束它及其连接后再次诊断：在此期间不会检查打开的槽。',
   mayBeStuck:
     '它可能卡住了：诊断期间没有键被迁移，而且 MIGRATE 已多次失败。如果执行迁移的工具报错，请停止该工具并重新诊断。',
   reshardingCause: '槽正在主节点之间迁移。请等待完成：修复会造成干扰。',

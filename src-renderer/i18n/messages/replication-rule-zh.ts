@@ -80,7 +80,7 @@ export const replicationRuleZh: Translations['replicationRule'] = {
   grantReplication:
     '如果只有副本使用该用户，请授予它复制所需的命令；否则请为副本另建用户：无论用户的键模式如何，PSYNC 都能复制所有键。',
   keepUsers:
-    '让修改在重启后依然有效：使用 aclfile 时执行 ACL SAVE，否则请修改配置文件或命令行中的 user 定义。如果这些文件是生成的，请修改其来源。只存在于副本上的用户，除非确有需要，请将其禁用。',
+    '让修改在重启后依然有效：使用 aclfile 时执行 ACL SAVE，否则请修改配置文件或命令行中的 user 定义。如果这些文件是生成的，请修改其来源。只存在于副本上的用户，除非确有需要，请将其禁用。已有连接会保持登录：撤销登录或新增密码后，请用 CLIENT KILL USER 断开它们。',
   clearMasterauth: '如果主节点本应有密码，请重新为它设置；否则请清空 masterauth。',
   endPause:
     '先前的处理方法把 masteruser 设为 no-sync，以免同步替换其键。这些键安全后，请恢复 masteruser 和 masterauth；如果主节点无需登录，则把两者都设为空。',

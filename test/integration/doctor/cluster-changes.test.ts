@@ -132,8 +132,12 @@ describeKinds((kind) => {
     await untilInfo(primary, 'state=online')
     await untilInfo(replica, 'master_link_status:up')
     await holdBack(replica, primary)
+    for (let n = 0; n < 10; n++) await primary.call('set', 'later', n)
     await primary.call('failover')
     expectOnlyUnderWay(await diagnoseLive([at(primary)], QUICKLY), 'failover-running')
+    // A longer look shows that the replica does not catch up.
+    const firstRule = async () => (await diagnoseLive([at(primary)]))[0].rule
+    await expect.poll(firstRule, { timeout: 15_000 }).toBe('writes-paused')
     await replica.call('client', 'unpause')
     await untilInfo(replica, 'role:master')
   })

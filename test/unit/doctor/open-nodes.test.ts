@@ -27,3 +27,17 @@ it('takes a certificate for no substitute for a password', () => {
   const [open, closed] = [OPEN, 'on ~* +@all'].map((rules) => ({ config, users: fields({ default: rules }) }))
   expect([isMoreOpen(open, closed), isMoreOpen(closed, open)]).toEqual([true, false])
 })
+
+it('copies no user down a chain of replicas', () => {
+  const node = (address: string, info: object, app: string) => ({
+    ...server(address, { info }),
+    users: fields({ app }),
+  })
+  const linked = { ...REPLICA, master_link_status: 'up' }
+  const servers = [
+    node('a:1', { role: 'master' }, 'on +get'),
+    node('b:1', linked, 'on +@all'),
+    node('c:1', { ...linked, master_host: 'b' }, 'on +get'),
+  ]
+  expect(findingsOf(snapshot(servers)).find(({ rule }) => rule === 'users-differ').nodes).toEqual(['b:1'])
+})

@@ -18,6 +18,8 @@ const REQUEST_COUNTERS = ['cluster_stats_messages_mfstart_sent', ASKED]
 const PAUSED_PINGS_PER_SECOND = 7
 /** Twice the time after which CLUSTER FAILOVER gives up. */
 const MAX_UNLINKED_SECONDS = 10
+/** The connection of a switchover outlives one that is suspended or cut off. */
+const MAX_IDLE_SECONDS = 30
 
 export const failoverRunning: Rule = {
   name: 'failover-running',
@@ -78,7 +80,11 @@ function wasUnlinkedBefore(member: Member): boolean {
 
 function signsAt(server: ServerSnapshot): Message[] {
   const { address, info, clients = [] } = server
-  if (clients.some((row) => row.get('name')?.startsWith(SWITCHOVER_MARK)))
+  if (
+    clients.some(
+      (row) => row.get('name')?.startsWith(SWITCHOVER_MARK) && (numberAt(row, 'idle') ?? 0) <= MAX_IDLE_SECONDS,
+    )
+  )
     return [clusterRuleMessages.listed(address, `name=${SWITCHOVER_MARK}`)]
   if (isFailingOver(server)) return [quoteFields(server, 'master_failover_state')]
   if (info?.get('paused_reason') === 'failover_in_progress') return [quoteFields(server, 'paused_reason')]

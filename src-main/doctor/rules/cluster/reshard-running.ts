@@ -23,7 +23,7 @@ const MIN_FAILED_MIGRATES = 3
 export const reshardRunning: Rule = {
   name: 'reshard-running',
   reference: {
-    finds: `Slots or keys moved while the doctor watched, an atomic migration or a \`trib\` operation is running, or a client that is still connected moved keys of an open slot in the last ${MAX_IDLE_SECONDS} s. It is a warning if nothing moved and MIGRATE has failed ${MIN_FAILED_MIGRATES} times or more, or that client has only listed keys.`,
+    finds: `Slots or keys moved while the doctor watched, an atomic migration or a \`trib\` operation is running, or a client that is still connected moved keys of an open slot in the last ${MAX_IDLE_SECONDS} s. It is a warning if nothing moved and MIGRATE has failed ${MIN_FAILED_MIGRATES} times or more, that client has only listed keys, or \`trib\` has been silent for ${MAX_IDLE_SECONDS} s.`,
     remedy:
       'None. Open slots, uneven slots, differing views and diverged replicas are not reported meanwhile in any shard, and most remedies for warnings wait.',
   },
@@ -52,6 +52,8 @@ function inCluster({ servers, members, source }: Cluster): Problem[] {
       remedy: [],
       ...(marked.length === 0 &&
         moving.every(mayBeInspected) && { severity: 'warning', cause: clusterRuleMessages.mayBeInspected }),
+      ...(moving.length === 0 &&
+        marked.every(hasOnlyIdleMarks) && { severity: 'warning', cause: clusterRuleMessages.tribIsIdle }),
       ...(moving.length > 0 && moving.every(mayBeStuck) && whenStuck(moving)),
     },
   ]
@@ -120,8 +122,14 @@ function haveSlotsMoved({ view, earlier = { elapsedMs: 0 } }: ServerSnapshot): b
   return slotsIn(now) !== slotsIn(before) && countSlots(gapsOf(view!)) === countSlots(gapsOf(earlier.view!))
 }
 
+function hasOnlyIdleMarks({ clients = [] }: ServerSnapshot): boolean {
+  return clients.filter(isMark).every((row) => (numberAt(row, 'idle') ?? 0) > MAX_IDLE_SECONDS)
+}
+
+function isMark(row: Fields): boolean {
+  return row.get('name')?.startsWith(MARK_PREFIX) === true
+}
+
 function tribMarks({ address, clients = [] }: ServerSnapshot): Message[] {
-  return clients
-    .filter((row) => row.get('name')?.startsWith(MARK_PREFIX))
-    .map((row) => clusterRuleMessages.listed(address, `name=${row.get('name')}`))
+  return clients.filter(isMark).map((row) => clusterRuleMessages.listed(address, `name=${row.get('name')}`))
 }

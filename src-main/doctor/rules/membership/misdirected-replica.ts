@@ -46,6 +46,9 @@ function problemOf(replica: ServerSnapshot): Problem {
     impact: membershipRuleMessages.dialsOtherShardImpact,
     cause: membershipRuleMessages.wrongPrimaryCause,
     evidence: [quoteFields(replica, 'master_host', 'master_port', 'master_link_status', 'masteruser')],
-    remedy: [pauseSync(replica), { text: membershipRuleMessages.restoreLoginLater(replica.address) }],
+    remedy: [
+      pauseSync({ replica, primary: { address: primaryIn(replica.info)! } }),
+      { text: membershipRuleMessages.restoreLoginLater(replica.address) },
+    ],
   }
 }

@@ -17,7 +17,7 @@ const MUCH_LAG_BYTES = MB
 /** A replica acknowledges once a second. */
 const SILENT_S = 5
 const CUT_OFF_S = 15
-const STALL_MS = 500
+const STALL_MS = 900
 
 export const replicaLag: Rule = {
   name: 'replica-lag',
@@ -34,15 +34,10 @@ export const replicaLag: Rule = {
   },
 }
 
-/** The lesser of two samples, since one large write on its way is no trouble. */
 function lastingLag({ replica, primary }: Link): Problem[] {
-  const lagBytes = Math.min(
-    gapBytes(replica.info, primary.info),
-    gapBytes(replica.earlier?.info, primary.earlier?.info),
-  )
+  const lagBytes = lastingGapBytes({ replica, primary })
   if (replica.info?.get('master_link_status') === 'down') return []
-  const isStalled =
-    replica.info?.get('paused_reason') === 'client_pause' || (lagBytes > PING_BYTES && standsStill(replica))
+  const isStalled = replica.info?.get('paused_reason') === 'client_pause' || appliesNothing({ replica, primary })
   if (lagBytes < MUCH_LAG_BYTES && !isStalled) return []
   const problem = problemOf(
     Math.max(0, lagBytes),
@@ -51,6 +46,15 @@ function lastingLag({ replica, primary }: Link): Problem[] {
     quoteFields(replica, 'slave_repl_offset', 'paused_reason'),
   )
   return [isStalled ? { ...problem, cause: preflightMessages.appliesNothing(replica.address) } : problem]
+}
+
+/** The lesser of two samples, since one large write on its way is no trouble. */
+function lastingGapBytes({ replica, primary }: Link): number {
+  return Math.min(gapBytes(replica.info, primary.info), gapBytes(replica.earlier?.info, primary.earlier?.info))
+}
+
+export function appliesNothing(link: Link): boolean {
+  return lastingGapBytes(link) > PING_BYTES && standsStill(link.replica)
 }
 
 function standsStill({ info, earlier }: ServerSnapshot): boolean {

@@ -13,7 +13,7 @@ import { persistenceAt } from '../server/helpers/persistence.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
 import { configSet, KEEP_SETTINGS } from '../server/helpers/steps.ts'
 import { type Link, replicasOf } from './helpers/links.ts'
-import { repairableLinks } from './helpers/only-copy.ts'
+import { linksToTop } from './helpers/only-copy.ts'
 
 /** Clients notice any difference in these. Their defaults are the same in all versions. */
 const BEHAVIOUR = new Set([
@@ -49,7 +49,7 @@ export const settingsDiffer: Rule = {
   check(deployment) {
     // In a cluster, Redis sets `databases` to 1, and Valkey 9 ignores it.
     const unused = deployment.kind === 'cluster' ? 'databases' : 'cluster-databases'
-    const differences = repairableLinks(deployment)
+    const differences = linksToTop(deployment)
       .flatMap(differencesOf)
       .filter(({ name }) => name !== unused)
     return [...Map.groupBy(differences, hurts)].map(([isHarmful, group]) => problemOf(group, isHarmful))

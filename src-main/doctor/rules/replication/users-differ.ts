@@ -11,7 +11,7 @@ import { persistenceAt } from '../server/helpers/persistence.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
 import { commandAt } from '../server/helpers/steps.ts'
 import { type Link, replicasOf } from './helpers/links.ts'
-import { beforeSync, repairableLinks } from './helpers/only-copy.ts'
+import { beforeSync, linksToTop } from './helpers/only-copy.ts'
 import { passwordsOf, quoteUser, rulesOf, usersThatDiffer } from './helpers/users.ts'
 
 interface Difference extends Link {
@@ -32,7 +32,7 @@ export const usersDiffer: Rule = {
   },
   needs: ['ACL LIST'],
   check(deployment) {
-    const differences = repairableLinks(deployment).flatMap((link) =>
+    const differences = linksToTop(deployment).flatMap((link) =>
       differingUsers(link).map((user) => ({ ...link, user })),
     )
     if (differences.length === 0) return []

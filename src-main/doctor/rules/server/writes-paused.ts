@@ -6,6 +6,8 @@ import { serverRuleMessages } from '../../messages/server.ts'
 import { primaryIn } from '../../replication-members.ts'
 import type { Rule } from '../../rule.ts'
 import type { Sample, ServerSnapshot } from '../../snapshot.ts'
+import { toldBy } from '../replication/helpers/links.ts'
+import { appliesNothing } from '../replication/replica-lag.ts'
 import { countIn } from './helpers/counters.ts'
 import { beforeWrites } from './helpers/disk-errors.ts'
 import { dataServers, isFailingOver, isReplica, replicasAt } from './helpers/servers.ts'
@@ -19,7 +21,7 @@ export const writesPaused: Rule = {
   name: 'writes-paused',
   reference: {
     finds:
-      'A primary that holds back writes in both samples: for a FAILOVER whose replica is gone, silent or out of its reach, or after CLIENT PAUSE, which only Valkey 8.1 and later report.',
+      'A primary that holds back writes in both samples: for a FAILOVER whose replica is gone, silent, stalled or out of its reach, or after CLIENT PAUSE, which only Valkey 8.1 and later report.',
     remedy: 'FAILOVER ABORT, or CLIENT UNPAUSE.',
   },
   needs: ['INFO'],
@@ -69,7 +71,9 @@ function lacksSuccessor(server: ServerSnapshot, deployment: Deployment): boolean
     info?.get('connected_slaves') === '0' ||
     (server.earlier !== undefined && [server, server.earlier].every(waitsForUnlisted)) ||
     replicaFieldsOf(server).some((field) => countIn(info, field, 'lag') >= SILENT_S) ||
-    replicasAt(deployment, address).some(({ failure }) => failure?.reason === 'timeout')
+    replicasAt(deployment, address).some(
+      (each) => each.failure?.reason === 'timeout' || appliesNothing({ replica: toldBy(each), primary: server }),
+    )
   )
 }
 

@@ -81,6 +81,18 @@ export function repairableLinks(deployment: Deployment): Link[] {
   return linksOf(deployment).filter(({ primary }) => !emptied.has(primary.address))
 }
 
+/** Each with the primary at the top of its chain. A replica in between is no model for the next. */
+export function linksToTop(deployment: Deployment): Link[] {
+  const [emptied, links] = [emptiedPrimaries(deployment), linksOf(deployment)]
+  const above = new Map(links.map(({ replica, primary }) => [replica, primary]))
+  return links.flatMap(({ replica, primary }) => {
+    const chain = new Set([primary])
+    for (const node of chain) chain.add(above.get(node) ?? node)
+    const top = [...chain].at(-1)!
+    return emptied.has(top.address) ? [] : [{ replica, primary: top }]
+  })
+}
+
 /** The safeguards replace it where they know more of the copies. */
 export const COMPARE_FIRST: RemedyStep = { text: replicationRuleMessages.compareKeysFirst, needsDecision: true }
 
