@@ -27,7 +27,7 @@ export const memoryFull: Rule = {
   name: 'memory-full',
   reference: {
     finds:
-      'A node that uses 90% of `maxmemory`, or replies with OOM. It is an error if a primary refuses writes: it has nothing to evict, and is over the limit, or within 2% or 1 MB of it after OOM replies. For a replica or a node that can evict at least 5% of its keys it is only information.',
+      'A node that uses 90% of `maxmemory`, or replies with OOM. It is an error if a primary refuses writes: it has nothing to evict, and is over the limit, or within 2% or 1 MB of it after OOM replies. For a replica or a node that can evict at least 5% of its keys it is only information, unless that node is 50% over its limit.',
     remedy: 'Raise `maxmemory`, on the replicas first, or store less on the node.',
   },
   backup: 'needless',
