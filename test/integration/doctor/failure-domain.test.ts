@@ -109,6 +109,8 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       await setAtOthers('maxmemory', '200mb')
       expect(await problems('--dry-run')).toContain(`would evict keys that ${large[0].address} keeps`)
       await setAtOthers('maxmemory-policy', 'noeviction')
+      expect(await problems('--dry-run')).toMatch(/settings differ.*maxmemory/)
+      await setAtOthers('maxmemory', '0')
       expect(await problems('--dry-run')).toBe('')
       expect(await layoutOf([large, ...others].flat())).toEqual(['22', '33', '44'])
     })
