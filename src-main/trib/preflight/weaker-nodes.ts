@@ -1,4 +1,4 @@
-import { replyBytes, replyItems } from '../../resp/reply-value.ts'
+import { CommandTable } from '../../client/commands/command-table.ts'
 import { asciiUpper } from '../../shared/ascii.ts'
 import type { Message } from '../../shared/message.ts'
 import { wouldSkipWrites } from '../../topology/replication/aof-rights.ts'
@@ -20,6 +20,7 @@ const NEEDED_READS = [
   ['CONFIG', 'GET', 'save'],
   ['ACL', 'LIST'],
   ['MODULE', 'LIST'],
+  ['COMMAND'],
   ['COMMAND', 'INFO', 'set'],
 ]
 /** They decide what survives a crash, which writes are accepted and replicated, and who may connect. */
@@ -100,9 +101,6 @@ async function missingWrite(node: TribNode, primary: TribNode): Promise<Message 
 }
 
 async function writeCommands(node: TribNode): Promise<string[]> {
-  return (replyItems(await node.send(['COMMAND'])) ?? []).flatMap((row) => {
-    const [name, , flags] = replyItems(row) ?? []
-    const isWrite = flags && replyItems(flags)?.some((flag) => replyBytes(flag) === 'write')
-    return isWrite ? (replyBytes(name) ?? []) : []
-  })
+  const table = CommandTable.fromReply(await node.send(['COMMAND']))
+  return table.names().filter((name) => table.flagsOf([name]).has('write'))
 }

@@ -17,7 +17,7 @@ const MUCH_LAG_BYTES = MB
 /** A replica acknowledges once a second. */
 const SILENT_S = 5
 const CUT_OFF_S = 15
-const STALL_MS = 900
+const STALL_MS = 500
 
 export const replicaLag: Rule = {
   name: 'replica-lag',
@@ -53,13 +53,13 @@ function lastingGapBytes({ replica, primary }: Link): number {
   return Math.min(gapBytes(replica.info, primary.info), gapBytes(replica.earlier?.info, primary.earlier?.info))
 }
 
-export function appliesNothing(link: Link): boolean {
-  return lastingGapBytes(link) > PING_BYTES && standsStill(link.replica)
+export function appliesNothing(link: Link, forMs = STALL_MS): boolean {
+  return lastingGapBytes(link) > PING_BYTES && standsStill(link.replica, forMs)
 }
 
-function standsStill({ info, earlier }: ServerSnapshot): boolean {
+function standsStill({ info, earlier }: ServerSnapshot, forMs: number): boolean {
   return (
-    (earlier?.elapsedMs ?? 0) >= STALL_MS && info?.get('slave_repl_offset') === earlier?.info?.get('slave_repl_offset')
+    (earlier?.elapsedMs ?? 0) >= forMs && info?.get('slave_repl_offset') === earlier?.info?.get('slave_repl_offset')
   )
 }
 

@@ -15,6 +15,8 @@ import { commandAt } from './helpers/steps.ts'
 
 /** A replica acknowledges every second. */
 const SILENT_S = 3
+/** About the default time between two samples. A shorter stall is no reason to abort a failover. */
+const STALL_MS = 900
 const QUOTED = ['master_failover_state', 'connected_slaves', 'paused_reason', 'paused_timeout_milliseconds']
 
 export const writesPaused: Rule = {
@@ -72,7 +74,8 @@ function lacksSuccessor(server: ServerSnapshot, deployment: Deployment): boolean
     (server.earlier !== undefined && [server, server.earlier].every(waitsForUnlisted)) ||
     replicaFieldsOf(server).some((field) => countIn(info, field, 'lag') >= SILENT_S) ||
     replicasAt(deployment, address).some(
-      (each) => each.failure?.reason === 'timeout' || appliesNothing({ replica: toldBy(each), primary: server }),
+      (each) =>
+        each.failure?.reason === 'timeout' || appliesNothing({ replica: toldBy(each), primary: server }, STALL_MS),
     )
   )
 }

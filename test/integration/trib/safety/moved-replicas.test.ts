@@ -193,6 +193,8 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
         await atAll(shards.flat(), `acl setuser ops +@all -${command}`)
         expect(await problems(`${line} --user ops -a pw`)).toContain(`refuses ${command.toUpperCase()}`)
       }
+      await atAll(shards.flat(), 'acl setuser ops +@all -command +command|info')
+      expect(await problems(`${line} --user ops -a pw`)).toContain('refuses COMMAND,')
       await atAll(replicas, 'acl setuser ops off')
       expect(await problems(line)).toMatch(/users.*ops/)
       await atAll(replicas, 'config set appendfsync no')
