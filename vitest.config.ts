@@ -26,6 +26,8 @@ function withServers(name: string, include: string[], exclude: string[], env = {
       fsModuleCache: true,
       pool: reusingPool,
       isolate: false,
+      // The summary prints only the message of a failure, so the values must be in it.
+      chaiConfig: { truncateThreshold: 1_000 },
       expect: { poll: { timeout: 25_000 } },
       alias: { './worker-entry.ts': join(import.meta.dirname, 'test/tools/support/built-worker-entry.ts') },
       globalSetup: ['test/tools/suite/build-first.ts'],

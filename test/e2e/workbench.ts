@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import type { Browser, BrowserContext, Page, WebSocket } from 'playwright-core'
-import { launchChromium, type Look, openPage, terminalText } from '../tools/support/browser.ts'
+import { fetchThroughNode, launchChromium, type Look, openPage, terminalText } from '../tools/support/browser.ts'
 import { type Running, startSlotscope } from '../tools/support/program.ts'
 import { until } from './waiting.ts'
 
@@ -56,7 +56,7 @@ export class Workbench {
     look: Look,
     onSocket: (socket: WebSocket) => void = () => undefined,
   ): Promise<{ page: Page; context: BrowserContext }> {
-    const context = await openPage(this.browser, look)
+    const context = await fetchThroughNode(await openPage(this.browser, look))
     const page = await context.newPage()
     // Without a GPU, animations and the blinking cursor take most of the browser's time.
     await page.emulateMedia({ reducedMotion: 'reduce' })

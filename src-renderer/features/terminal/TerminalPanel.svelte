@@ -106,6 +106,10 @@
           <!-- Loaded with the first terminal: xterm is a quarter of all scripts, and the page is there sooner without it. -->
           {#await import('./TerminalPane.svelte') then { default: TerminalPane }}
             <TerminalPane {tab} active={tab.tabId === terminals.activeId} />
+          {:catch error}
+            {#if tab.tabId === terminals.activeId}
+              <EmptyState icon="terminal" title={text.notLoaded} hint={String(error)} />
+            {/if}
           {/await}
         {/each}
       </div>

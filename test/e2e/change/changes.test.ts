@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster } from '../../integration/client/small-cluster.ts'
-import { CHROMIUM } from '../../tools/support/browser.ts'
+import { CHROMIUM, fetchThroughNode } from '../../tools/support/browser.ts'
 import { isMissing, onPath } from '../../tools/support/program.ts'
 import { stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { slotCounts } from './changing.ts'
@@ -122,7 +122,7 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
       viewport: { width: 1440, height: 900 },
       reducedMotion: 'reduce',
     })
-    const large = await context.newPage()
+    const large = await (await fetchThroughNode(context)).newPage()
     await large.routeWebSocket(/./, (socket) => enlarge(socket, () => undefined))
     await large.goto(workbench.url)
     await large.getByTestId('sandbox-ready').first().waitFor()

@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net'
 import { Redis } from 'ioredis'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { CHROMIUM, screenshot, terminalText } from '../../tools/support/browser.ts'
+import { CHROMIUM, fetchThroughNode, screenshot, terminalText } from '../../tools/support/browser.ts'
 import { freePortRow } from '../../tools/support/free-ports.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { seriousFindings } from '../accessible.ts'
@@ -99,10 +99,22 @@ describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real brows
   })
 
   it('is told what to open where the address lacks its token', async () => {
-    const context = await workbench.browser.newContext()
+    const context = await fetchThroughNode(await workbench.browser.newContext())
     const other = await context.newPage()
     await other.goto(new URL(workbench.url).origin)
     await other.getByTestId('link-banner').getByText('#token=').waitFor()
+    await context.close()
+  })
+
+  it('is told if the terminal cannot be loaded', async () => {
+    const context = await fetchThroughNode(await workbench.browser.newContext())
+    const other = await context.newPage()
+    await other.route(/TerminalPane/, (route) => route.abort())
+    await other.goto(workbench.url)
+    await other.getByTestId(`node-${ports[0]}`).first().click()
+    await other.getByTestId('open-node-terminal').click()
+    await other.getByText('The terminal could not be loaded. Reload the page.').waitFor()
+    await screenshot(other, 'terminal-not-loaded')
     await context.close()
   })
 

@@ -70,6 +70,19 @@ export function openPage(browser: Browser, look: Look): Promise<BrowserContext> 
   })
 }
 
+/** Chromium aborts its requests when an address of the machine changes, and other tests add and remove network interfaces. */
+export async function fetchThroughNode(context: BrowserContext): Promise<BrowserContext> {
+  // A page that was fetched for it does not count as local, and needs this for its WebSocket.
+  await context.grantPermissions(['local-network-access'])
+  await context.route('http://127.0.0.1:*/**', (route) =>
+    route
+      .fetch({ maxRetries: 1 })
+      .then((response) => route.fulfill({ response }))
+      .catch(() => route.abort()),
+  )
+  return context
+}
+
 /** The folder for pictures that people want to look at. Without it, none are taken. */
 export const PICTURES = process.env['SLOTSCOPE_PICTURES']
 

@@ -64,6 +64,7 @@ export const terminalEn = {
     open: 'Open terminal',
     closed: (reason: string) => `This session has ended${reason === '' ? '' : `: ${reason}`}.`,
     reopen: 'Open again',
+    notLoaded: 'The terminal could not be loaded. Reload the page.',
     wayOut: 'leaves the terminal',
   },
 }

@@ -63,6 +63,7 @@ export const terminalZh: Wording<typeof terminalEn> = {
     open: '打开终端',
     closed: (reason) => `会话已结束${reason === '' ? '' : `：${reason}`}。`,
     reopen: '重新打开',
+    notLoaded: '无法加载终端。请重新加载页面。',
     wayOut: '离开终端',
   },
 }
