@@ -5,6 +5,9 @@ import { clientMessages } from './messages.ts'
 import type { ConnectFailureReason, ServerDoubt } from './node-trouble.ts'
 import { serverWords } from './server-words.ts'
 
+export const NO_PASSWORD_SET =
+  /ERR (Client sent AUTH, but no password is set|AUTH <password> called without any password)/
+
 export type { ConnectFailureReason }
 
 /** A node that could not be used: the reason, the address, and a message that says what to do. */
@@ -102,8 +105,7 @@ export function failureOfReply(message: string, address: NodeAddress): ConnectFa
   if (message.startsWith('NOAUTH')) return new ConnectFailure('no-auth', address, message)
   if (message.startsWith('WRONGPASS') || message.startsWith('ERR invalid password'))
     return new ConnectFailure('wrong-password', address, message)
-  if (/^ERR (Client sent AUTH, but no password is set|AUTH <password> called without any password)/.test(message))
-    return new ConnectFailure('wrong-password', address, message)
+  if (NO_PASSWORD_SET.test(message)) return new ConnectFailure('wrong-password', address, message)
   if (message.startsWith('NOPERM')) return new ConnectFailure('no-permission', address, message)
   if (message.startsWith('ERR This instance has cluster support disabled'))
     return new ConnectFailure('not-a-cluster', address, message)

@@ -67,6 +67,7 @@ const server = v.object({
   nodeZones: someFields,
   earlier: v.optional(v.object({ ...sample, elapsedMs: number })),
   config: someFields,
+  renamedCommands: v.optional(strings),
   users: someFields,
   passwords: someFields,
   functions: someFields,

@@ -13,6 +13,7 @@ import { forgottenReplicas } from './rules/membership/helpers/forgotten.ts'
 import { strangersIn } from './rules/membership/helpers/strangers.ts'
 import { withForeignKeys } from './rules/replication/helpers/links.ts'
 import { differsByIp, lacksRights, monitoredNames } from './rules/sentinel/helpers/rows.ts'
+import { addressesOf } from './rules/server/helpers/servers.ts'
 import type { Fields, MonitoredGroup, ServerSnapshot } from './snapshot.ts'
 
 export type PlacedServer = Placed & NamedNode
@@ -108,8 +109,8 @@ export function placesProblem(deployment: Deployment): Message | undefined {
 }
 
 /** Sentinels name no zone, but are in that of their host. */
-function withZonesOfHosts(locate: Locate, { members }: Deployment): Locate {
-  const places = [...members.values()].map((member) => locate({ ...member, ip: listedIp(member) }, member.server))
+function withZonesOfHosts(locate: Locate, deployment: Deployment): Locate {
+  const places = namedNodes(deployment).map((node) => locate(node, node.server))
   const zones = zonesOfHosts(places)
   return (node, server) => {
     const place = locate(node, server)
@@ -117,18 +118,24 @@ function withZonesOfHosts(locate: Locate, { members }: Deployment): Locate {
   }
 }
 
-function locator({ hosts, zones, servers, members }: Deployment): Locate {
-  const machines =
-    hosts &&
-    withNeighbors(
-      hosts,
-      [...members.values()].map((member) => ({ ...member, ip: listedIp(member) })),
-    )
+/** All by which a user can name a machine or a zone. */
+function namedNodes({ members, sentinels }: Deployment): (NamedNode & Pick<Member, 'server'>)[] {
+  const listed = sentinels.flatMap(({ groups = [] }) => groups.flatMap((group) => group.sentinels.map(addressIn)))
+  return [
+    ...[...members.values()].map((member) => ({ ...member, ip: listedIp(member) })),
+    ...[...addressesOf(sentinels), ...listed].map((address) => ({ id: address, address, server: undefined })),
+  ]
+}
+
+function locator(deployment: Deployment): Locate {
+  const { hosts, zones, servers, members } = deployment
   const listedZones = new Map(servers.flatMap(({ nodeZones }) => [...(nodeZones ?? [])]))
   const ipsByName = new Map(servers.flatMap(({ address, hostIp }) => (hostIp ? [[hostOf(address), hostIp]] : [])))
+  const resolved = (node: NamedNode): NamedNode => ({ ...node, ip: node.ip ?? ipsByName.get(hostOf(node.address)) })
+  const machines = hosts && withNeighbors(hosts, namedNodes(deployment).map(resolved))
   const isRemote = [...members.values()].some(({ address }) => !isLoopback(hostOf(address) ?? 'localhost'))
   return (named, server) => {
-    const node = { ...named, ip: named.ip ?? ipsByName.get(hostOf(named.address)) }
+    const node = resolved(named)
     const host = machineOf(machines, node)
     return {
       ip: node.ip,

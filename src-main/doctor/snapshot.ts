@@ -56,7 +56,7 @@ export interface ServerSnapshot extends Sample {
   readonly earlier?: (Sample & { readonly elapsedMs: number }) | undefined
   /** Under the names with `replica`, but `masterauth` and `masteruser`. Sizes are in bytes. A secret is empty or a label of `secrets.ts`. */
   readonly config?: Fields | undefined
-  /** The usual names, in lower case, in a file's `rename-command` lines, and in a sentinel.conf's `sentinel rename-command` lines. */
+  /** The usual names, in lower case, of commands that the server has renamed, and in a sentinel.conf's `sentinel rename-command` lines. */
   readonly renamedCommands?: readonly string[] | undefined
   readonly mappedCommands?: readonly string[] | undefined
   /** ACL rules by user, without passwords. */
@@ -99,6 +99,9 @@ export interface MonitoredGroup {
   readonly replicas: readonly Fields[]
   readonly sentinels: readonly Fields[]
 }
+
+/** A sentinel promotes in one transaction, which fails whole if the server does not know one of these. */
+export const PROMOTION_COMMANDS = ['multi', 'slaveof', 'config', 'client', 'exec']
 
 export const SOURCES = [
   'INFO',

@@ -1,3 +1,4 @@
+import { CommandTable } from '../../client/commands/command-table.ts'
 import { readSetup } from '../../metrics/tables/node-setup.ts'
 import { fieldsOf, itemsOf, numberOf, timeOf } from '../../metrics/tables/survey.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
@@ -8,7 +9,7 @@ import { localAddressIn } from '../../topology/moved-nodes.ts'
 import { runningImports } from '../../trib/running-imports.ts'
 import { numberAt } from '../fields.ts'
 import type { SecretLabels } from '../secrets.ts'
-import type { Fields, Sample, ServerSnapshot, SlowEvent } from '../snapshot.ts'
+import { PROMOTION_COMMANDS, type Fields, type Sample, type ServerSnapshot, type SlowEvent } from '../snapshot.ts'
 import { textOf } from './read-sample.ts'
 import type { ServerAsker } from './server-asker.ts'
 
@@ -25,18 +26,20 @@ export async function readDetails(
   secrets: SecretLabels,
 ): Promise<Partial<ServerSnapshot>> {
   const hasFewClients = (numberAt(info, 'connected_clients') ?? Infinity) <= MAX_LISTED_CLIENTS
-  const [setup, slowLog, latency, clients, imports, ownClient] = await Promise.all([
+  const [setup, slowLog, latency, clients, imports, ownClient, renamedCommands] = await Promise.all([
     readSetup(asker),
     asker.ask('SLOWLOG', 'GET', String(SLOW_LOG_ENTRIES)),
     asker.ask('LATENCY', 'LATEST'),
     asker.ask('CLIENT', 'LIST', ...(hasFewClients ? [] : ['TYPE', 'slave'])),
     view && runningImports(asker),
     view && asker.ask('CLIENT', 'INFO'),
+    view ? undefined : missingCommands(asker),
   ])
   const localAddress = localAddressIn(textOf(ownClient))
   const labelled = (hashes: string): string => hashes.replace(/[^ ]+/g, (word) => secrets.ofHash(word.slice(1)))
   return {
     config: asText(setup.config && secrets.inSettings(setup.config)),
+    renamedCommands,
     users: asText(setup.user),
     passwords: asText(setup.password, labelled),
     functions: asText(setup.function),
@@ -47,6 +50,12 @@ export async function readDetails(
     localAddress: localAddress && formatAddress(localAddress),
     migrationCount: imports?.length,
   }
+}
+
+async function missingCommands(asker: ServerAsker): Promise<string[] | undefined> {
+  const reply = await asker.ask('COMMAND', 'INFO', ...PROMOTION_COMMANDS)
+  const known = reply && CommandTable.fromReply(reply).names()
+  return known && PROMOTION_COMMANDS.filter((name) => !known.includes(name))
 }
 
 function asText(fields: Fields | undefined, valueOf = textFromBytes): Fields | undefined {

@@ -69,6 +69,9 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
   loginCause: 'The node does not accept this user or password. Users and passwords are set on each node separately.',
   loginRemedy:
     'Use a login that the node accepts. On the command line, --user and --pass are for data nodes, and --sentinel-user and --sentinel-pass for sentinels. If their groups have different logins, check each with --sentinel-group.',
+  noPasswordCause:
+    'The node has no password, so anybody who reaches it can log in. One that was set only with CONFIG SET is lost at a restart.',
+  noPasswordRemedy: 'Run the doctor again with --user default, which such a node accepts, before you set the password.',
   tlsCause: 'The TLS handshake failed.',
   tlsRemedy:
     'Check that the node uses TLS on this port, and that its certificate is valid, names this address and comes from the given CA.',
@@ -245,8 +248,19 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
     'While the node is stopped, copy its nodes.conf and its data files. Do not delete nodes.conf: the node would lose its id and its slots.',
   removeShardIds: (command: string) =>
     `Remove the shard ids from the file. The node learns them again, so repeat this before each start until all nodes are upgraded: ${command}`,
+  restoreImports:
+    'Only a node’s own line says which slots it was importing, and without that it deletes their keys at its start. So read the myself line of every other primary. For each [SLOT->-ID] there with this node’s id, this node’s own line must end with a space and [SLOT-<-ID], with that primary’s id.',
+  knownImports: (nodeId: string, marks: string) => `For ${nodeId}, that is: ${marks}`,
+  checkDeleted:
+    'Before any other repair, look in its log for keys that it deleted at the start. Those may now exist only in the copied files.',
+  flagsItself: (node: string) => `${node} lists itself as failed.`,
+  flagsItselfImpact: 'While it is a primary, it can answer CLUSTERDOWN although the other nodes are ok.',
+  flagsItselfCause:
+    'Its line in nodes.conf was probably copied from another node. A node never clears that flag for itself.',
+  removeOwnFlag:
+    'Check that its configuration file has the running dir, dbfilename and appendonly. Stop it with SHUTDOWN SAVE, remove fail from the myself line of its nodes.conf, and start it.',
   repairConf:
-    'Replace the damaged line with the line for the same id in CLUSTER NODES of another node. Only the node’s own line may have the flag myself. If the last line is missing, add “vars currentEpoch N lastVoteEpoch N”, where N is cluster_current_epoch in CLUSTER INFO.',
+    'Replace the damaged line with the line for the same id in CLUSTER NODES of another node. Remove the flags fail, fail? and myself from it, and any square brackets with their contents. If it is the node’s own line, begin its flags with myself. If the last line is missing, add “vars currentEpoch N lastVoteEpoch N”, where N is cluster_current_epoch in CLUSTER INFO.',
   startRepaired:
     'Start the node. If it is a primary without a current append-only file, let a replica take over first, or the replicas would copy its empty or old data.',
   chained: (replica: string, other: string) => `${replica} follows ${other}, which is itself a replica.`,

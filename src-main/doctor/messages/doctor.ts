@@ -14,6 +14,8 @@ export const doctorMessages = defineMessages('doctor', {
     `Do not save at the nodes of the finding ${rule} until its cause is removed. Save at another node of the shard, or export the keys in the window.`,
   saveLater: (nodes: string) =>
     `Leave out the save at ${nodes} until the disk is repaired: one that fails blocks writes. Fetch the keys with redis-cli --rdb instead, which needs repl-diskless-sync yes.`,
+  saveOnceFree: (nodes: string) =>
+    `A save is refused at ${nodes} for now. Copy the files there, and save as soon as that works again.`,
   waitForChange: 'A change of the cluster is under way, and may be the cause. Run the doctor again when it has ended.',
   otherFaultsFirst: (rules: string) =>
     `Deal with ${rules} first, and run the doctor again. The next step starts syncs or failovers, which can lose data beside another fault.`,
@@ -58,8 +60,7 @@ export const doctorMessages = defineMessages('doctor', {
     'This does not prove which has the latest writes. To find out, load the copied files into spare servers and look at recent keys.',
   keepOtherInCluster:
     'To keep another replica’s data, promote that one instead with CLUSTER FAILOVER FORCE, or TAKEOVER if it reaches no majority. Secure the other nodes’ data first. Never promote one that has another shard’s keys, as after a move: CLUSTER COUNTKEYSINSLOT tells. Restore those from its snapshot instead.',
-  keepOtherWithSentinel:
-    'To keep another replica’s data, secure that of the other nodes, and send SENTINEL REMOVE to every sentinel. Send that replica REPLICAOF NO ONE and point the others at it. Then SENTINEL MONITOR it, and set the group’s options and password again.',
+  keepOtherWithSentinel: 'To keep another replica’s data, choose that one, and secure the data of the other nodes.',
   keepOtherByHand:
     'To keep another replica’s data, send that one REPLICAOF NO ONE instead, and point the others at it. Secure their data first. Change replicaof in each server’s configuration too, or a restart brings back the old roles and the old data.',
   barWorseReplicas: (nodes: string) =>

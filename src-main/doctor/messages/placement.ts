@@ -86,5 +86,5 @@ export const placementMessages = defineMessages('placement', {
   addNodes: (isZone: boolean) =>
     `The present nodes are not enough. Add replicas ${isZone ? 'in other zones' : 'on other hosts'} with trib add-node --replica. It takes at least three ${isZone ? 'zones' : 'hosts'}, three shards and a replica for each.`,
   spread:
-    'While all nodes run, spread the primaries and replicas. A replica that moves drops its copy and syncs from its new primary. The plan names any shard that has no synced replica meanwhile.',
+    'While all nodes run, spread the primaries and replicas. A replica that moves drops its copy and syncs from its new primary. The plan names any shard that has no synced replica meanwhile. It refuses to exchange nodes that differ, such as in version, and says why.',
 })

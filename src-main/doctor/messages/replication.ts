@@ -73,11 +73,11 @@ export const replicationRuleMessages = defineMessages('replicationRule', {
   removeUnseenGroup:
     'If sentinels watch these nodes, they would undo the next step. In that case run the doctor at a sentinel, and follow its steps instead.',
   allOrNone:
-    'From the removal of the group until the last step, the sentinels name no primary. Take all of these steps or none. If you stop before the promotion, monitor the old primary again.',
+    'From the removal of the group until the last step, the sentinels name no primary. Take all of these steps or none. If you stop before any role has changed, monitor the old primary again.',
   removeGroup:
-    'Keep a copy of each sentinel.conf. Then remove the group from every sentinel, or they would undo the promotion. A sentinel that is down must have the group deleted from its sentinel.conf before it starts, or its higher epoch wins.',
+    'Keep a copy of each sentinel.conf. Then send SENTINEL REMOVE to every sentinel, whichever primary it names. Go on only when SENTINEL MASTERS lists the group at none: one that still has it switches the others back, and they overwrite the server that you chose. Stop any sentinel that you cannot reach. A sentinel that is down must have the group deleted from its sentinel.conf before it starts, or its higher epoch wins.',
   monitorAgain:
-    'Monitor the new primary. Then restore the group’s other settings from your copy with SENTINEL SET, such as auth-pass and down-after-milliseconds. Do both at a sentinel that was down, once it runs without the group. Scripts go back into sentinel.conf while that sentinel is stopped, and are not run for this switch.',
+    'Send each sentinel SENTINEL MONITOR with the chosen primary. Then restore the group’s other settings from your copy with SENTINEL SET, such as auth-pass and down-after-milliseconds. Do both at a sentinel that was down, once it runs without the group. Scripts go back into sentinel.conf while that sentinel is stopped, and are not run for this switch.',
   noMasterauth: 'The primary requires a password, and masterauth is not set.',
   wrongMasterauth: 'masterauth is not a password that the primary accepts.',
   needlessMasterauth: 'masterauth is set, but the primary has no password, and so refuses AUTH.',

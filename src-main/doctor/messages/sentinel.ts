@@ -64,7 +64,7 @@ export const sentinelRuleMessages = defineMessages('sentinelRule', {
     `Otherwise, if ${node} has its keys and may become the primary, allow that. The sentinels try again within twice their failover-timeout.`,
   reachReplicas: 'Otherwise make the replicas reachable from the sentinels, at the addresses in SENTINEL REPLICAS.',
   promoteByHand:
-    'If neither is possible, keep the old primary stopped, and send REPLICAOF NO ONE to the replica with the latest data. The writes that it missed are lost. Point the other replicas at it, and each sentinel with SENTINEL REMOVE and SENTINEL MONITOR. Then set the options and the password of the group again. A sentinel that is down must have the group deleted from its sentinel.conf before it starts, or its higher epoch wins. Once it runs, send it the same SENTINEL MONITOR and options. Change replicaof in each server’s configuration too, or a restart brings back the old roles and the old data.',
+    'If neither is possible, keep the old primary stopped, and choose the replica with the latest data. The writes that it missed are lost.',
   foreign: (node: string, group: string, upstream: string) =>
     `The sentinels list ${node} as a replica of ${group}, but it copies ${upstream}.`,
   foreignImpact:
@@ -80,12 +80,11 @@ export const sentinelRuleMessages = defineMessages('sentinelRule', {
     'Clients that ask them find no primary. They give no vote, so a primary that fails may not be replaced.',
   withoutGroupCause: 'They were sent SENTINEL REMOVE, or started from a file without the group.',
   monitorGroup:
-    'Run the doctor on the data nodes too. Go on only when exactly one of them is the primary, runs, and has the data: the sentinels make all others copy it. Send SENTINEL MONITOR with its address to each of these sentinels, and set the options and the password of the group again.',
+    'Run the doctor on the data nodes too. Go on only when exactly one of them is the primary, runs, and has the data: the sentinels make all others copy it. Any sentinel that still has the group must name that server too, also in the file of one that is down. Send SENTINEL MONITOR with its address to each of these sentinels, and set the options and the password of the group again.',
   addressesDiffer: (group: string, addresses: string) =>
     `The sentinels know the primary of ${group} by different addresses: ${addresses}.`,
   addressesDifferCause: 'Sentinels ask each other about a primary by its address, so they never agree that it is down.',
-  monitorAlike:
-    'While the primary is up, choose one address that all sentinels and clients reach. At each sentinel with another, one at a time, send SENTINEL REMOVE and SENTINEL MONITOR, and set the options and the password of the group again.',
+  monitorAlike: 'While the primary is up, choose one of its addresses that all sentinels and clients reach.',
   knowNoReplica: (group: string) => `The sentinels know no replica of ${group}.`,
   knowNoReplicaCause:
     'None is connected, or the sentinels may not run INFO at the primary. For 10 s after SENTINEL RESET or MONITOR this is normal.',
@@ -99,10 +98,11 @@ export const sentinelRuleMessages = defineMessages('sentinelRule', {
     'The sentinels cannot reach each other, were started with different primaries, or cannot send REPLICAOF to a former primary. For a few seconds after a failover this is normal.',
   secureBoth:
     "Before you repair anything, stop the clients' writes and copy the data of each of these servers with redis-cli --rdb FILE. Once the sentinels agree, all but one lose their data.",
-  reunite:
-    'Repair the network and the logins between the sentinels and the servers. The primary with the highest config-epoch then wins.',
+  reunite: 'Now repair the network and the logins between the sentinels and the servers, if they are broken.',
   monitorOne:
-    'If they still differ, choose the primary to keep. Point each sentinel that names another at it, with SENTINEL REMOVE and SENTINEL MONITOR, and set the options and the password of the group again. Then send REPLICAOF to the other servers, which discards their data. A sentinel that is down must have the group deleted from its sentinel.conf before it starts, or its higher epoch wins. Once it runs, send it the same SENTINEL MONITOR and options.',
+    'Choose the primary to keep, and copy to it the writes that only the others have. Do not repair the network or the logins yet: the primary with the highest config-epoch would win, whatever data it has.',
+  changeRoles:
+    'Send REPLICAOF NO ONE to the chosen server, and check that it still has its keys. Only then point the other servers at it with REPLICAOF, which discards their data.',
   cannotLogIn: (group: string, nodes: string) => `Sentinels of ${group} probably cannot log in to ${nodes}.`,
   seenAsDown:
     'The sentinels take running nodes for down. Clients that ask them may find no primary, and a real failure may not be handled.',
@@ -150,7 +150,7 @@ export const sentinelRuleMessages = defineMessages('sentinelRule', {
   namesReplicaCause:
     'The roles were changed without the sentinels, or a process started with an old configuration file.',
   monitorRealPrimary:
-    'Find the real primary with ROLE. If there is none, send REPLICAOF NO ONE to the server with the latest data: the others will replace their data with its. Point each sentinel at it with SENTINEL REMOVE and SENTINEL MONITOR, and set the options and the password of the group again. A sentinel that is down must have the group deleted from its sentinel.conf before it starts, or its higher epoch wins. Once it runs, send it the same SENTINEL MONITOR and options.',
+    'Find the real primary with ROLE, and choose it if it has the data. Otherwise choose the server with the latest data.',
   unfinished: (group: string) => `Where the logs end, the primary of ${group} is down and has not been replaced.`,
   unfinishedCause: 'The failover is stuck, or the logs end before it did.',
   askSentinel: 'Run the doctor on a sentinel for the present state.',
@@ -164,10 +164,10 @@ export const sentinelRuleMessages = defineMessages('sentinelRule', {
     `After the failover, set down-after-milliseconds back to ${value} at each sentinel.`,
   afterTilt:
     'If no failover follows, run the doctor again: after a long time in TILT mode, sentinels take the replicas for stale.',
-  renamed: (commands: string) => `Sentinels need ${commands}, and probably do not know the new name.`,
+  renamed: (commands: string) => `Sentinels need ${commands}, and may not know the new name.`,
   renamedImpact: 'A failover to such a server times out, so a failed primary is not replaced.',
   renamedCause:
     'A sentinel promotes a replica in one transaction, which fails if rename-command has hidden any of its commands.',
   mapCommands:
-    'Send SENTINEL SET <group> rename-command <command> <new name> to each sentinel (5.0 or later). All servers of the group must use that name. A command that is renamed to "" must be restored; restrict it with ACLs instead.',
+    'A running sentinel does not tell the names that it knows, so look for rename-command in its sentinel.conf. If one is missing, send SENTINEL SET <group> rename-command <command> <new name> to each sentinel (5.0 or later). All servers of the group must use that name. A command that is renamed to "" must be restored; restrict it with ACLs instead.',
 })

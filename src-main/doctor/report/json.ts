@@ -11,10 +11,10 @@ function entryOf(
   { rule, severity, nodes, summary, impact, cause, evidence, remedy }: Finding,
   symptomOf?: string,
 ): object {
-  const steps = remedy.map(({ text, shell, commands = [], isFallback = false, isHeld = false, isUnconfirmed }) => ({
+  const steps = remedy.map(({ text, shell, commands = [], isFallback = false, isHeld = false }) => ({
     text,
     shell,
-    commands: isHeld || isUnconfirmed ? [] : commands,
+    commands: commands.filter((_, index) => !shell[index]!.startsWith('#')),
     isFallback,
     isHeld,
   }))

@@ -7,13 +7,14 @@ import type { Member } from '../member.ts'
 import { doctorMessages } from '../messages/doctor.ts'
 import { quoteSome } from '../rules/cluster/helpers/evidence.ts'
 import { hasWritesOf, holdsData, linkDownSeconds, loadedKeyCount } from '../rules/cluster/helpers/members.ts'
+import { changePrimary } from '../rules/sentinel/helpers/monitor-anew.ts'
 import { nodeList } from '../rules/server/helpers/node-list.ts'
 import { commandAt } from '../rules/server/helpers/steps.ts'
 import type { PossibleLoss } from './possible-loss.ts'
 
 const OTHER_CHOICES = {
   cluster: doctorMessages.keepOtherInCluster,
-  sentinel: doctorMessages.keepOtherWithSentinel,
+  sentinel: joinMessages([doctorMessages.keepOtherWithSentinel, ...changePrimary()]),
   replication: doctorMessages.keepOtherByHand,
 }
 

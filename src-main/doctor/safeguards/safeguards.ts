@@ -3,6 +3,7 @@ import type { Deployment, Shard } from '../deployment.ts'
 import type { Problem, RemedyStep } from '../finding.ts'
 import type { Member } from '../member.ts'
 import { doctorMessages } from '../messages/doctor.ts'
+import { refusalBy } from '../refusal.ts'
 import { addressIn } from '../replication-members.ts'
 import type { Rule } from '../rule.ts'
 import { isWorking, successorIn } from '../rules/cluster/helpers/members.ts'
@@ -164,11 +165,13 @@ export class Safeguards {
     const isNeedless = rule.backup === 'needless' && !steps.some(({ needsDecision }) => needsDecision)
     if (isNeedless && !mayReachAll && shards.every(isFullyLinked)) return []
     const isScoped = !mayReachAll && nodes.every((node) => this.#byAddress.has(node))
+    const refusing = this.#deployment.servers.filter(refusalBy)
     const failing = this.#withDiskError.length > 0 ? [doctorMessages.saveLater(nodeList(this.#withDiskError))] : []
     return [
       backupStep(isScoped ? shards : [], [
         ...this.#hazards.backupCautions,
         ...failing,
+        ...(refusing.length > 0 ? [doctorMessages.saveOnceFree(nodeList(refusing))] : []),
         ...(this.#deployment.kind === 'cluster' ? [doctorMessages.checkNodesFiles] : []),
         ...failoverCautions(this.#deployment.kind, severity),
       ]),

@@ -46,7 +46,7 @@ export const repairMessages = defineMessages('repair', {
     'None: keys are moved one batch at a time, and one that is at both nodes with different values stops the repair.',
   nothingMoves: 'None: nothing is moved.',
   nobodyImports: (slot: number, source: string) =>
-    `Slot ${slot} is on its way from ${source}, but no node takes it in: a reshard that was interrupted at its beginning. It stays where it is.`,
+    `Slot ${slot} is on its way from ${source}, but no node takes it in: probably a reshard that was interrupted at its beginning. It stays where it is. If the target has restarted since, keys that had moved may be only in its files or a backup.`,
   interruptedMove: (slot: number, source: string, target: string) =>
     `Slot ${slot} is on its way from ${source} to ${target}: a reshard that was interrupted. It is finished.`,
   mismatchedEnds: (slot: number, source: string, others: string) =>

@@ -33,16 +33,15 @@ export interface RunningShard extends SpreadShard {
  * @throws TribRefusal UNKNOWN_NODE, BAD_ARGUMENT; ConnectFailure
  */
 export async function readShards(view: ClusterView, places: NamedPlaces): Promise<RunningShard[]> {
-  refuseUnmatched(view, places)
+  const all = namedNodes(view)
+  refuseUnmatched(all, places)
   const primaries = view.loaded
     .filter(({ myself }) => myself.slotRanges.length > 0)
     .sort((a, b) => a.myself.slotRanges[0]![0] - b.myself.slotRanges[0]![0])
-  const hosts = withNeighbors(
-    places.hosts,
-    view.loaded.map((one) => named(one, view.loaded)),
-  )
+  const hosts = withNeighbors(places.hosts, all)
   const shards = withZonesOfHosts(
     await Promise.all(primaries.map((primary) => readShard(primary, view, { ...places, hosts }))),
+    all.map((node) => ({ host: machineOf(hosts, node), zone: placeOf(places.zones, node) })),
   )
   const nodes = shards.flatMap(nodesOf)
   const zoneless = view.loaded.filter(({ myself }) => nodes.some(({ id, zone }) => id === myself.nodeId && !zone))
@@ -58,17 +57,24 @@ export async function migratesReplicas({ loaded }: ClusterView): Promise<boolean
   return settings.some((setting) => setting !== 'no')
 }
 
-function withZonesOfHosts(shards: readonly RunningShard[]): RunningShard[] {
-  const zones = zonesOfHosts(shards.flatMap(nodesOf))
+function withZonesOfHosts(
+  shards: readonly RunningShard[],
+  given: readonly Pick<PlacedNode, 'host' | 'zone'>[],
+): RunningShard[] {
+  const zones = zonesOfHosts([...given, ...shards.flatMap(nodesOf)])
   const zoned = (node: PlacedNode): PlacedNode => ({ ...node, zone: node.zone ?? zones.get(node.host) })
   return shards.map((shard) => ({ ...shard, primary: zoned(shard.primary), replicas: shard.replicas.map(zoned) }))
 }
 
-function refuseUnmatched({ loaded, missing }: ClusterView, { hosts, zones }: NamedPlaces): void {
-  const nodes = [
+/** One that is down still tells where the others with its IP run. */
+function namedNodes({ loaded, missing }: ClusterView): NamedNode[] {
+  return [
     ...loaded.map((one) => named(one, loaded)),
-    ...missing.map(({ line }) => ({ id: line.nodeId, address: formatAddress(line.address) })),
+    ...missing.map(({ line }) => ({ id: line.nodeId, address: formatAddress(line.address), ip: line.ip })),
   ]
+}
+
+function refuseUnmatched(nodes: readonly NamedNode[], { hosts, zones }: NamedPlaces): void {
   const problem = unmatchedPlaces(hosts, nodes) ?? unmatchedPlaces(zones, nodes)
   if (problem !== undefined) throw new TribRefusal('UNKNOWN_NODE', [tribMessages.error(problem)])
 }

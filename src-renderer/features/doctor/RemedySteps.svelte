@@ -24,7 +24,11 @@
           lines={step.shell.map((line) => line.replace('slotscope', 'npx slotscope'))}
           copyLabel={text.copyCommands}
         />{/if}
-      {#if step.plan !== undefined && plans !== undefined}<PlanButton plan={step.plan} {plans} />{/if}
+      {#if step.plan !== undefined && plans !== undefined}<PlanButton
+          plan={step.plan}
+          {plans}
+          isHeld={step.isHeld === true}
+        />{/if}
     </li>
   {/each}
 </ol>

@@ -58,6 +58,8 @@ export const clusterRuleZh: Translations['clusterRule'] = {
   loginCause: '该节点不接受此用户或密码。用户和密码需要在每个节点上分别设置。',
   loginRemedy:
     '请使用该节点接受的登录信息。在命令行中，--user 和 --pass 用于数据节点，--sentinel-user 和 --sentinel-pass 用于哨兵。如果各组的登录信息不同，请用 --sentinel-group 逐组检查。',
+  noPasswordCause: '该节点没有密码，任何能访问它的人都可以登录。仅用 CONFIG SET 设置的密码会在重启时丢失。',
+  noPasswordRemedy: '设置密码之前，请加上 --user default 再次诊断，这类节点接受这种登录。',
   tlsCause: 'TLS 握手失败。',
   tlsRemedy: '请检查该节点是否在此端口使用 TLS，以及证书是否有效、包含此地址并由指定的 CA 签发。',
   otherCause: '连接无法使用，原因见证据。',
@@ -209,8 +211,17 @@ export const clusterRuleZh: Translations['clusterRule'] = {
   keepConf: '在节点停止时复制它的 nodes.conf 和数据文件。不要删除 nodes.conf：否则节点会丢失它的 ID 和槽。',
   removeShardIds: (command) =>
     `从文件中删除分片 ID。节点会重新获知它们，因此在所有节点升级完成之前，每次启动前都要重复此操作：${command}`,
+  restoreImports:
+    '只有节点自己的行记录了它正在导入哪些槽；缺少该记录，它启动时会删除这些槽的键。因此请查看其他每个主节点的 myself 行。其中每有一个带本节点 ID 的 [SLOT->-ID]，本节点自己的行末尾就必须有空格和带该主节点 ID 的 [SLOT-<-ID]。',
+  knownImports: (nodeId, marks) => `对于 ${nodeId}，即：${marks}`,
+  checkDeleted: '进行其他修复之前，请在它的日志中查看启动时是否删除了键。这些键现在可能只存在于复制出的文件中。',
+  flagsItself: (node) => `${node} 把自己标记为故障。`,
+  flagsItselfImpact: '它作为主节点时，即使其他节点正常，也可能回复 CLUSTERDOWN。',
+  flagsItselfCause: 'nodes.conf 中它自己的行可能是从其他节点复制来的。节点不会清除自己的这个标记。',
+  removeOwnFlag:
+    '确认其配置文件中的 dir、dbfilename 和 appendonly 与运行值一致。用 SHUTDOWN SAVE 停止它，从其 nodes.conf 的 myself 行删除 fail，然后启动。',
   repairConf:
-    '用另一个节点 CLUSTER NODES 中相同 ID 的行替换损坏的行。只有该节点自己的行可以带 myself 标记。如果缺少最后一行，请添加“vars currentEpoch N lastVoteEpoch N”，其中 N 为 CLUSTER INFO 中的 cluster_current_epoch。',
+    '用另一个节点 CLUSTER NODES 中相同 ID 的行替换损坏的行。删除其中的 fail、fail? 和 myself 标记，以及方括号及其内容。如果这是该节点自己的行，请在标记的开头加上 myself。如果缺少最后一行，请添加“vars currentEpoch N lastVoteEpoch N”，其中 N 为 CLUSTER INFO 中的 cluster_current_epoch。',
   startRepaired: '启动该节点。如果它是没有最新 AOF 文件的主节点，请先让副本接管，否则副本会复制它的空数据或旧数据。',
   chained: (replica, other) => `${replica} 跟随的 ${other} 本身也是副本。`,
   chainedImpact: '主节点故障时它无法接管，客户端也可能找不到它来读取。',

@@ -14,6 +14,7 @@ export const doctorZh: Translations['doctor'] = {
     `在排除原因之前，不要在 ${rule} 所列的节点上保存。可以在该分片的其他节点上保存，或在窗口中导出键。`,
   saveLater: (nodes) =>
     `磁盘修复之前，请跳过 ${nodes} 上的保存：保存失败会阻止写入。请改用 redis-cli --rdb 获取其键，这需要 repl-diskless-sync yes。`,
+  saveOnceFree: (nodes) => `${nodes} 暂时会拒绝保存。请先复制其文件，待恢复后立即保存。`,
   waitForChange: '集群正在变更，这可能就是原因。请在变更结束后再次诊断。',
   otherFaultsFirst: (rules) =>
     `请先处理 ${rules}，然后再次诊断。下一步会触发同步或故障转移，在还有其他故障时可能丢失数据。`,
@@ -53,8 +54,7 @@ export const doctorZh: Translations['doctor'] = {
   cannotTell: '这些信息无法证明哪一份的写入最新。可以把复制出的文件载入备用服务器，查看最近写入的键。',
   keepOtherInCluster:
     '要保留另一个副本的数据，请改用 CLUSTER FAILOVER FORCE 提升它；没有多数派时用 TAKEOVER。请先备份其他节点的数据。切勿提升持有其他分片的键的副本（例如刚迁移的副本，可用 CLUSTER COUNTKEYSINSLOT 确认），而应从它的快照恢复这些键。',
-  keepOtherWithSentinel:
-    '要保留另一个副本的数据，请先备份其他节点，并向每个哨兵发送 SENTINEL REMOVE。向该副本发送 REPLICAOF NO ONE，让其他节点复制它；然后用 SENTINEL MONITOR 监控它，并重新设置该组的选项和密码。',
+  keepOtherWithSentinel: '要保留另一个副本的数据，请选定该副本，并先备份其他节点。',
   keepOtherByHand:
     '要保留另一个副本的数据，请改为向它发送 REPLICAOF NO ONE，并让其他节点复制它。请先备份其他节点的数据。还要修改每台服务器配置中的 replicaof，否则重启会恢复旧的角色和旧的数据。',
   barWorseReplicas: (nodes) =>

@@ -32,7 +32,8 @@ export const repairZh: Translations['repair'] = {
   onlyViewChanges: '没有风险：只更改节点所知道的信息。',
   movesInBatches: '没有风险：键分批迁移；如果同一个键在两个节点上的值不同，修复会停止。',
   nothingMoves: '没有风险：不迁移任何数据。',
-  nobodyImports: (slot, source) => `槽 ${slot} 正从 ${source} 迁出，但没有节点接收：迁移刚开始就中断了。槽留在原处。`,
+  nobodyImports: (slot, source) =>
+    `槽 ${slot} 正在从 ${source} 迁出，但没有节点在导入：可能是刚开始就中断的重新分片。该槽保持不动。如果目标节点此后重启过，已迁移的键可能只存在于它的文件或备份中。`,
   interruptedMove: (slot, source, target) => `槽 ${slot} 从 ${source} 到 ${target} 的迁移被中断，现在将其完成。`,
   mismatchedEnds: (slot, source, others) =>
     `槽 ${slot} 在 ${source} 和 ${others} 上都处于迁移状态，但互不对应，也没有键。槽留在原处。`,

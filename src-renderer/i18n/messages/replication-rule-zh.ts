@@ -62,11 +62,11 @@ export const replicationRuleZh: Translations['replicationRule'] = {
   keepRoles: '让客户端连接新的主节点，并修改各节点配置中的 replicaof，否则重启会撤销此更改。',
   removeUnseenGroup: '如果有哨兵在监控这些节点，它们会撤销下一步。此时请对哨兵运行诊断，并改按其给出的步骤操作。',
   allOrNone:
-    '从移除该组到最后一步，哨兵不会给出任何主节点。请执行全部步骤，或者一步都不执行。如果在提升之前停止，请重新监控原主节点。',
+    '从移除该组到最后一步，哨兵不会给出任何主节点。请执行全部步骤，或者一步都不执行。如果在改变角色之前停止，请重新监控原主节点。',
   removeGroup:
-    '先备份每个 sentinel.conf，再从所有哨兵中移除该组，否则它们会撤销提升。已停止的哨兵必须先从其 sentinel.conf 中删除该组再启动，否则它较高的纪元会胜出。',
+    '先备份每个 sentinel.conf，再向所有哨兵发送 SENTINEL REMOVE，无论它指向哪个主节点。只有当所有哨兵的 SENTINEL MASTERS 都不再列出该组时才继续：只要有一个哨兵仍保留该组，它就会让其他哨兵切换回去，你选定的服务器将被覆盖。请停止无法访问的哨兵。已停止的哨兵必须先从其 sentinel.conf 中删除该组再启动，否则它较高的纪元会胜出。',
   monitorAgain:
-    '监控新的主节点，然后用 SENTINEL SET 按备份恢复该组的其他设置，例如 auth-pass 和 down-after-milliseconds。已停止的哨兵在删除该组并启动后，也要执行这两步。脚本设置需要在哨兵停止时写回 sentinel.conf，并且不会为这次切换运行。',
+    '向每个哨兵发送 SENTINEL MONITOR 监控选定的主节点，然后用 SENTINEL SET 按备份恢复该组的其他设置，例如 auth-pass 和 down-after-milliseconds。已停止的哨兵在删除该组并启动后，也要执行这两步。脚本设置需要在哨兵停止时写回 sentinel.conf，并且不会为这次切换运行。',
   noMasterauth: '主节点需要密码，而 masterauth 未设置。',
   wrongMasterauth: 'masterauth 不是主节点接受的密码。',
   needlessMasterauth: '设置了 masterauth，但主节点没有密码，因此拒绝 AUTH。',

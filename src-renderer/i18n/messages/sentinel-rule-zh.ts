@@ -56,8 +56,7 @@ export const sentinelRuleZh: Translations['sentinelRule'] = {
   allowPromotion: (node) =>
     `否则，如果 ${node} 的键仍在且可以成为主节点，请允许其提升。哨兵会在两倍 failover-timeout 之内重试。`,
   reachReplicas: '否则，请使哨兵能通过 SENTINEL REPLICAS 中的地址连通副本。',
-  promoteByHand:
-    '如果都不可行，保持原主节点停止，向数据最新的副本发送 REPLICAOF NO ONE。它错过的写入会丢失。将其他副本指向它，并用 SENTINEL REMOVE 和 SENTINEL MONITOR 将每个哨兵指向它，然后重新设置该组的选项和密码。已停止的哨兵必须先从其 sentinel.conf 中删除该组再启动，否则它较高的纪元会胜出。启动后，向它发送同样的 SENTINEL MONITOR 和选项。还要修改每台服务器配置中的 replicaof，否则重启会恢复旧的角色和旧的数据。',
+  promoteByHand: '如果都不可行，保持原主节点停止，并选定数据最新的副本。它错过的写入会丢失。',
   foreign: (node, group, upstream) => `哨兵把 ${node} 列为 ${group} 的副本，但它复制的是 ${upstream}。`,
   foreignImpact: '从它读到的是另一个主节点的键。如果哨兵提升它，该组的所有服务器都会用这些键替换自己的键。',
   foreignCause:
@@ -69,11 +68,10 @@ export const sentinelRuleZh: Translations['sentinelRule'] = {
   withoutGroupImpact: '向它们询问的客户端找不到主节点。它们不参与投票，因此故障的主节点可能不会被替换。',
   withoutGroupCause: '它们收到过 SENTINEL REMOVE，或者启动时使用的文件中没有该组。',
   monitorGroup:
-    '请同时对数据节点进行诊断。只有当其中恰好一个是主节点、正在运行且持有数据时才继续：哨兵会让其他节点都复制它。向这些哨兵逐个发送带有该地址的 SENTINEL MONITOR，并重新设置该组的选项和密码。',
+    '请同时对数据节点进行诊断。只有当其中恰好一个是主节点、正在运行且持有数据时才继续：哨兵会让其他节点都复制它。仍保留该组的哨兵也必须指向这台服务器，已停止的哨兵的配置文件也不例外。向这些哨兵逐个发送带有该地址的 SENTINEL MONITOR，并重新设置该组的选项和密码。',
   addressesDiffer: (group, addresses) => `各哨兵用不同的地址指称 ${group} 的主节点：${addresses}。`,
   addressesDifferCause: '哨兵按地址互相询问主节点的状态，因此它们永远不会一致认为它已下线。',
-  monitorAlike:
-    '在主节点正常运行时，选择一个所有哨兵和客户端都能访问的地址。对使用其他地址的哨兵，逐个发送 SENTINEL REMOVE 和 SENTINEL MONITOR，并重新设置该组的选项和密码。',
+  monitorAlike: '在主节点正常运行时，从它的地址中选择一个所有哨兵和客户端都能访问的。',
   knowNoReplica: (group) => `哨兵不知道 ${group} 的任何副本。`,
   knowNoReplicaCause:
     '没有副本连接，或者哨兵无权在主节点上执行 INFO。在 SENTINEL RESET 或 MONITOR 之后的 10 秒内，这是正常的。',
@@ -86,9 +84,11 @@ export const sentinelRuleZh: Translations['sentinelRule'] = {
     '哨兵之间无法连通、启动时配置了不同的主节点，或无法向原主节点发送 REPLICAOF。故障转移后的几秒内出现这种情况是正常的。',
   secureBoth:
     '修复之前，先停止客户端写入，并用 redis-cli --rdb FILE 复制每台服务器的数据。哨兵达成一致后，只有一台的数据会保留。',
-  reunite: '修复哨兵与服务器之间的网络和登录。之后 config-epoch 最高的主节点胜出。',
+  reunite: '如果哨兵与服务器之间的网络或登录有故障，现在修复它们。',
   monitorOne:
-    '如果仍不一致，请选定要保留的主节点。用 SENTINEL REMOVE 和 SENTINEL MONITOR 将指向其他节点的哨兵改为指向它，并重新设置该组的选项和密码。然后向其他服务器发送 REPLICAOF，这会丢弃它们的数据。已停止的哨兵必须先从其 sentinel.conf 中删除该组再启动，否则它较高的纪元会胜出。启动后，向它发送同样的 SENTINEL MONITOR 和选项。',
+    '选定要保留的主节点，并把只存在于其他节点的写入复制过去。暂时不要修复网络或登录：否则无论数据如何，config-epoch 最高的主节点都会胜出。',
+  changeRoles:
+    '向选定的服务器发送 REPLICAOF NO ONE，并确认它的键仍在。之后再用 REPLICAOF 让其他服务器复制它，这会丢弃它们的数据。',
   cannotLogIn: (group, nodes) => `${group} 的哨兵很可能无法登录 ${nodes}。`,
   seenAsDown: '哨兵将运行中的节点视为下线。向其查询的客户端可能找不到主节点，真正的故障也可能得不到处理。',
   downAfterReconnect: '在哨兵的连接保持期间没有影响。重启或故障转移之后，它们会认为该服务器已下线。',
@@ -122,8 +122,7 @@ export const sentinelRuleZh: Translations['sentinelRule'] = {
   namesReplica: (group, node) => `哨兵将 ${node} 作为 ${group} 的主节点，但它是副本。`,
   namesReplicaImpact: '客户端找不到主节点，或写入因 READONLY 失败。',
   namesReplicaCause: '角色变更未经过哨兵，或某个进程使用旧的配置文件启动。',
-  monitorRealPrimary:
-    '用 ROLE 找到真正的主节点。如果没有，向数据最新的服务器发送 REPLICAOF NO ONE：其他服务器的数据将被它的数据替换。用 SENTINEL REMOVE 和 SENTINEL MONITOR 将每个哨兵指向它，并重新设置该组的选项和密码。已停止的哨兵必须先从其 sentinel.conf 中删除该组再启动，否则它较高的纪元会胜出。启动后，向它发送同样的 SENTINEL MONITOR 和选项。',
+  monitorRealPrimary: '用 ROLE 找到真正的主节点；如果它持有数据，就选定它。否则选定数据最新的服务器。',
   unfinished: (group) => `日志结束时，${group} 的主节点已下线且尚未被替换。`,
   unfinishedCause: '故障转移卡住了，或日志在其完成前就结束了。',
   askSentinel: '对一个哨兵运行诊断以了解当前状态。',
@@ -138,5 +137,5 @@ export const sentinelRuleZh: Translations['sentinelRule'] = {
   renamedImpact: '向这类服务器的故障转移会超时，故障的主节点因此无法被替换。',
   renamedCause: '哨兵在一个事务中提升副本；只要其中有命令被 rename-command 隐藏，事务就会失败。',
   mapCommands:
-    '向每个哨兵（5.0 及以上）发送 SENTINEL SET <组> rename-command <命令> <新名称>。组内所有服务器必须使用同一名称。被重命名为 "" 的命令必须恢复，请改用 ACL 限制。',
+    '运行中的哨兵不会报告它知道的名称，请在其 sentinel.conf 中查找 rename-command。如有缺失，向每个哨兵（5.0 及以上）发送 SENTINEL SET <组> rename-command <命令> <新名称>。组内所有服务器必须使用同一名称。被重命名为 "" 的命令必须恢复，请改用 ACL 限制。',
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster } from '../../integration/client/small-cluster.ts'
-import { CHROMIUM } from '../../tools/support/browser.ts'
+import { CHROMIUM, screenshot } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { picturesOf } from '../pictures-of.ts'
@@ -97,6 +97,9 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isMissing('redis-server', WHAT))('f
     await finding('save-failed').getByRole('button', { expanded: false }).click()
     expect(await finding('memory-full').count()).toBe(0)
     expect(await finding('save-failed').innerText()).toMatch(/MISCONF[^]*rdb_last_bgsave_status:err[^]*BGSAVE/)
+    expect(await finding('save-failed').getByTestId('doctor-plan').isDisabled()).toBe(true)
+    await finding('save-failed').getByTestId('doctor-plan-confirm').check()
+    await screenshot(page, 'findings-held')
     await finding('save-failed').getByTestId('doctor-plan').click()
     await expect
       .poll(() => page.getByRole('dialog').innerText(), WAIT)

@@ -24,6 +24,7 @@ import {
   untilInfo,
   untilLogsShow,
 } from './incident-cluster.ts'
+import { found } from './incident-servers.ts'
 
 describeKinds((kind) => {
   it.runIf(IS_FULL)(
@@ -107,6 +108,31 @@ describeKinds((kind) => {
     const back = await restart(replica)
     await untilInfo(back, 'master_link_status:up')
     expect([await idOf(back), await back.call('dbsize')]).toEqual([id, KEY_COUNT])
+  })
+
+  it('keeps the imported keys of a node whose own line is damaged, and finds a flag that was copied along', async () => {
+    const { nodes, args, restart } = await startCluster(kind, { replicaCount: 0 })
+    const [a, b, c] = nodes
+    const [id, slot] = [await idOf(b), await a.call('cluster', 'keyslot', '{b}')]
+    await b.call('cluster', 'setslot', slot, 'importing', await idOf(a))
+    await a.call('cluster', 'setslot', slot, 'migrating', id)
+    await a.call('migrate', '127.0.0.1', b.port, '{b}0', 0, 5000)
+    await b.call('save')
+    await b.crash()
+    const own = new RegExp(`^${id}.*`, 'm')
+    editNodesConf(b, (text) => text.replace(own, id))
+    const { stdout } = await run(
+      serverProgram(kind),
+      ['--port', String(b.port), '--bind', '127.0.0.1', '--dir', b.folder, ...args],
+      { timeoutMs: 20_000 },
+    )
+    const { remedy } = await found('corrupt-nodes-conf', [a, c], { logs: { [at(b)]: stdout } })
+    const [marks] = /\[\d+-<-\w+\]/.exec(english(remedy.at(-2).text))
+    const line = own.exec(await a.text('cluster', 'nodes'))[0].replace(/master\S*/, 'myself,master,fail')
+    editNodesConf(b, (text) => text.replace(own, `${line} ${marks}`))
+    const back = await restart(b)
+    expect(await back.call('cluster', 'getkeysinslot', slot, 9)).toEqual(['{b}0'])
+    expect((await found('flags-itself', [a])).nodes).toEqual([at(b)])
   })
 })
 

@@ -33,7 +33,7 @@ describe.skipIf(isKindMissing('redis-server', 'slotscope doctor'))('slotscope do
     expect((await doctor(address)).code).toBe(0)
     const sent = [...(await node.text('INFO', 'commandstats')).matchAll(/cmdstat_([^:]+)/g)].map(([, name]) => name)
     expect(sent.toSorted().join(' ')).toBe(
-      'acl|list client|list config|get config|resetstat function|list info latency|latest module|list pubsub|numsub slowlog|get',
+      'acl|list client|list command|info config|get config|resetstat function|list info latency|latest module|list pubsub|numsub slowlog|get',
     )
   })
 
@@ -45,6 +45,11 @@ describe.skipIf(isKindMissing('redis-server', 'slotscope doctor'))('slotscope do
   it('does not pass without the sentinels whose login it was given', async () => {
     const { code, stderr } = await doctor(address, '--sentinel-pass', 'other')
     expect([code, stderr]).toEqual([1, expect.stringContaining('No sentinel was found')])
+  })
+
+  it('says that a node which refuses the password has none', async () => {
+    expect((await doctor(address, '-a', 'former')).stdout).toContain('The node has no password')
+    expect((await doctor(address, '-a', 'former', '--user', 'default')).code).toBe(0)
   })
 
   it('does not repeat a password that a server without AUTH quotes', async () => {

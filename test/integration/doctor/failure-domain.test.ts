@@ -122,6 +122,15 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       expect(await layoutOf(shards.flat())).toEqual(['23', '24', '32'])
     })
 
+    it('spread places a host by a node that is down', async () => {
+      const [[primary], [, , spare]] = await placedCluster(kind, '25 365 47')
+      await spare.crash()
+      const command = `spread --dry-run --machine one=${primary.address},${spare.address} ${primary.address}`
+      await expect
+        .poll(async () => (await run(command)).lines.join('\n'))
+        .toContain('If host one fails, no replica can take over')
+    })
+
     it('spread is rolled back and resumed, and refuses an old plan', async () => {
       const nodes = (await placedCluster(kind, '22 22 43')).flat()
       const [{ address, host, port }] = nodes

@@ -5,7 +5,15 @@ import { applyRemedy, diagnoseLive, liveSnapshot } from '../../tools/support/doc
 import { startNode, startNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { until } from '../../tools/support/until.ts'
 import { found, STANDALONE, untilGone } from './incident-servers.ts'
-import { addressOf, KINDS, type LabSentinel, startGroup, startSentinels, untilPromoted } from './sentinel-lab.ts'
+import {
+  addressOf,
+  KINDS,
+  type LabSentinel,
+  startGroup,
+  startSentinels,
+  untilKnows,
+  untilPromoted,
+} from './sentinel-lab.ts'
 
 async function ifPrimaryFails(primary: TestNode, sentinels: readonly LabSentinel[], ...beside: LabSentinel[]) {
   const snapshot = await liveSnapshot(sentinels.map(addressOf), { sampleMs: 0 })
@@ -49,6 +57,37 @@ describe.each(KINDS)('whether sentinels of %s could fail over', { timeout: 180_0
     await until('an outage is predicted', async () => (await ifPrimaryFails(primary, sentinels)).outage === 'total')
     await replica.call('acl', 'setuser', 'default', '&__sentinel__:hello')
     await untilGone('sentinel-rights', sentinels)
+  })
+
+  it('doubts the failover to a replica that has renamed SLAVEOF', async () => {
+    const { primary, replica, sentinels } = await startGroup(kind, {
+      replicaArgs: ['--rename-command', 'SLAVEOF', 'x'],
+    })
+    expect((await found('renamed-commands', sentinels)).nodes).toEqual([addressOf(replica)])
+    expect(english((await ifPrimaryFails(primary, sentinels)).summary)).toContain('renamed-commands')
+  })
+
+  it('keeps the chosen one of two primaries, although the other has the higher epoch', async () => {
+    const [later, kept] = await Promise.all([startGroup(kind), startGroup(kind, { sentinelCount: 1 })])
+    await until('a failover starts', () => later.sentinels[0].client.call('sentinel', 'failover', 'main'))
+    await untilPromoted(later.replica, later.sentinels)
+    await kept.primary.call('set', 'only-here', 'yes')
+    const sentinels = [...later.sentinels, ...kept.sentinels]
+    const tell = (...args) => Promise.all(sentinels.map(({ client }) => client.call('sentinel', ...args)))
+    const follow = (node) => node.call('replicaof', '127.0.0.1', kept.primary.port)
+    const actions = {
+      'SENTINEL REMOVE to every sentinel': () => tell('remove', 'main'),
+      'point the other servers at it': () => Promise.all([later.primary, later.replica].map(follow)),
+      'each sentinel SENTINEL MONITOR': () => tell('monitor', 'main', '127.0.0.1', kept.primary.port, 2),
+    }
+    const { remedy } = await found('sentinel-split', sentinels)
+    const steps = remedy.flatMap(({ text }) => Object.keys(actions).filter((words) => english(text).includes(words)))
+    expect(steps.slice(-3)).toEqual(Object.keys(actions))
+    for (const act of Object.values(actions)) await act()
+    for (const sentinel of sentinels) await untilKnows(sentinel, sentinels.length)
+    await untilPromoted(kept.primary, sentinels)
+    await expect.poll(() => later.replica.call('get', 'only-here')).toBe('yes')
+    await untilGone('sentinel-split', sentinels)
   })
 
   it('doubts the failover of a primary that they monitor under two names', async () => {

@@ -190,3 +190,8 @@ it.each([
   evidence.servers[0].view[0].slotRanges = [[1, 5460]]
   expect(failure(evidence).outage).toBe(outage)
 })
+
+it.each(['hosts', 'zones'])('keeps a server with the sentinel by which %s are named', (kind) => {
+  const evidence = { ...watched('acb', 2), [kind]: fields({ 'a:30': 'm', 'c:31': 'm' }) }
+  expect(failure(evidence, 'm')).toMatchObject({ nodes: expect.arrayContaining(['a:1']), outage: 'total' })
+})

@@ -81,3 +81,9 @@ describe('output', () => {
     }
   })
 })
+
+it('gives a script no command with a placeholder', () => {
+  const commands = [['CONFIG', 'SET', 'masterauth', '<password>'], ['PING']].map((args) => ({ node: 'a:1', args }))
+  const { findings } = JSON.parse(jsonReport(reportWith(rule('login', { remedy: [{ text: 'Set it.', commands }] }))))
+  expect(findings[0].remedy.at(-1).commands).toEqual([commands[1]])
+})

@@ -1,10 +1,12 @@
-import type { Message } from '../../../shared/message.ts'
+import { joinMessages, type Message } from '../../../shared/message.ts'
 import { isCurrentView } from '../../cluster-members.ts'
+import type { Deployment } from '../../deployment.ts'
 import type { Problem, RemedyStep } from '../../finding.ts'
 import { type LoggedEvent, quoteEvent, unresolvedEvents } from '../../logs/log-events.ts'
 import { clusterRuleMessages } from '../../messages/cluster.ts'
 import type { Rule } from '../../rule.ts'
 import type { ServerSnapshot } from '../../snapshot.ts'
+import { importMarksOf } from '../membership/helpers/strangers.ts'
 import { nodeList, shortList } from '../server/helpers/node-list.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
 import { quoteSome } from './helpers/evidence.ts'
@@ -36,7 +38,10 @@ export const corruptNodesConf: Rule = {
           events,
           ({ detail = '' }) => WHOLE_LINE_WITH_SHARD_ID.test(detail) || CUT_BY_SERVER.test(detail),
         ),
-      ].map(([isShardId, alike]) => refusalOf(alike, isShardId, conflicts))
+      ].map(([isShardId, alike]) => ({
+        ...refusalOf(alike, isShardId, conflicts),
+        remedy: remedyWith(isShardId ? REMOVE_SHARD_IDS : replaceLine(deployment)),
+      }))
     if (files.length === 0) return []
     return [
       {
@@ -52,7 +57,11 @@ export const corruptNodesConf: Rule = {
   },
 }
 
-function refusalOf(events: readonly LoggedEvent[], isShardId: boolean, conflicts: readonly Message[]): Problem {
+function refusalOf(
+  events: readonly LoggedEvent[],
+  isShardId: boolean,
+  conflicts: readonly Message[],
+): Omit<Problem, 'remedy'> {
   const nodes = [...new Set(events.map(({ node }) => node))]
   return {
     severity: 'error',
@@ -61,15 +70,22 @@ function refusalOf(events: readonly LoggedEvent[], isShardId: boolean, conflicts
     impact: clusterRuleMessages.corruptImpact,
     cause: isShardId ? clusterRuleMessages.shardIdsDiffer(conflicts.length > 0) : clusterRuleMessages.confDamaged,
     evidence: [...quoteSome(events, quoteEvent), ...conflicts],
-    remedy: remedyWith(isShardId ? REMOVE_SHARD_IDS : { text: clusterRuleMessages.repairConf }),
   }
+}
+
+/** A log may not say whose it is, so this names the imports of every node that did not answer. */
+function replaceLine({ members }: Deployment): RemedyStep {
+  const known = [...members.values()]
+    .filter((member) => !member.server?.info && importMarksOf(member) !== '')
+    .map((member) => clusterRuleMessages.knownImports(member.id, importMarksOf(member)))
+  return { text: joinMessages([clusterRuleMessages.repairConf, clusterRuleMessages.restoreImports, ...known]) }
 }
 
 function remedyWith(repair: RemedyStep): RemedyStep[] {
   return [
     { text: clusterRuleMessages.keepConf },
     repair,
-    { text: clusterRuleMessages.startRepaired, startsServer: true },
+    { text: joinMessages([clusterRuleMessages.startRepaired, clusterRuleMessages.checkDeleted]), startsServer: true },
   ]
 }
 

@@ -3,6 +3,7 @@ import { chainedReplica } from './chained-replica.ts'
 import { clusterDown } from './cluster-down.ts'
 import { clusterNotCreated } from './cluster-not-created.ts'
 import { corruptNodesConf } from './corrupt-nodes-conf.ts'
+import { flagsItself } from './flags-itself.ts'
 import { emptySuccessor } from './empty-successor.ts'
 import { failoverRunning } from './failover-running.ts'
 import { mergedClusters } from './merged-clusters.ts'
@@ -25,6 +26,7 @@ import { viewsDiffer } from './views-differ.ts'
 export const CLUSTER_RULES: readonly Rule[] = [
   mergedClusters,
   corruptNodesConf,
+  flagsItself,
   slotConflict,
   noMajority,
   staleReplica,

@@ -1,3 +1,5 @@
+import { NO_PASSWORD_SET } from '../../../client/connect-failure.ts'
+import { english } from '../../../shared/message.ts'
 import { sharedMessages } from '../../../shared/messages.ts'
 import { clusterRuleMessages } from '../../messages/cluster.ts'
 import { refusalBy } from '../../refusal.ts'
@@ -11,6 +13,7 @@ import { quoteSome } from './helpers/evidence.ts'
 const OBSTACLES = {
   silence: { cause: clusterRuleMessages.silentCause, remedy: [{ text: clusterRuleMessages.silentRemedy }] },
   login: { cause: clusterRuleMessages.loginCause, remedy: [{ text: clusterRuleMessages.loginRemedy }] },
+  open: { cause: clusterRuleMessages.noPasswordCause, remedy: [{ text: clusterRuleMessages.noPasswordRemedy }] },
   tls: { cause: clusterRuleMessages.tlsCause, remedy: [{ text: clusterRuleMessages.tlsRemedy }] },
   other: { cause: clusterRuleMessages.otherCause, remedy: [{ text: clusterRuleMessages.otherRemedy }] },
 }
@@ -40,7 +43,8 @@ export const nodeUnreachable: Rule = {
 }
 
 function obstacleOf({ failure }: ServerSnapshot): keyof typeof OBSTACLES {
-  const { reason } = failure!
+  const { reason, text } = failure!
+  if (NO_PASSWORD_SET.test(english(text))) return 'open'
   if (reason === 'unreachable' || reason === 'timeout' || reason === 'lost') return 'silence'
   if (reason === 'no-auth' || reason === 'wrong-password' || reason === 'no-permission') return 'login'
   return reason === 'tls' ? 'tls' : 'other'

@@ -19,7 +19,7 @@ import { addressesOf } from '../server/helpers/servers.ts'
 import { FAILOVER_RULES, SYMPTOMS_OF_SILENCE } from './helpers/bus.ts'
 import {
   hasKeysOf,
-  importsOf,
+  importMarksOf,
   lastAddressOf,
   strangersIn,
   successions,
@@ -122,13 +122,13 @@ function replace(succession: Succession, mode: 'force' | 'takeover', deployment:
     return [{ text: membershipRuleMessages.promote(replica.address), ...promotionOf(replica, mode) }]
   const slots = rangesText(former.slotRanges)
   const dropped = running.filter((one) => !hasWritesOf(stranger, one))
-  const marks = importsOf(former).map(({ slot, sourceId }) => `[${slot}-<-${sourceId}]`)
+  const marks = importMarksOf(former)
   const stopped = shard?.replicas.filter(({ isDown }) => isDown) ?? []
   return [
     ...(stopped.length > 0 ? [{ text: membershipRuleMessages.copyStoppedReplicas(nodeList(stopped)) }] : []),
     ...(succession.isGuess ? [{ text: membershipRuleMessages.identifyStranger(former.id) }] : save(stranger)),
     ...(dropped.length > 0 ? decisionSteps({ kept: [stranger], dropped }, 'cluster') : []),
-    ...(marks.length > 0 ? [{ text: membershipRuleMessages.keepImports(former.id, marks.join(' ')) }] : []),
+    ...(marks.length > 0 ? [{ text: membershipRuleMessages.keepImports(former.id, marks) }] : []),
     {
       text: membershipRuleMessages.restoreIdentity(
         succession.isGuess ? '<server>' : stranger.address,

@@ -1,5 +1,5 @@
 import { formatSeconds } from '../../../shared/format.ts'
-import type { Message } from '../../../shared/message.ts'
+import { joinMessages, type Message } from '../../../shared/message.ts'
 import { numberAt } from '../../fields.ts'
 import type { Problem, RemedyStep } from '../../finding.ts'
 import { quoteEvent } from '../../logs/log-events.ts'
@@ -12,6 +12,7 @@ import { quoteSome } from '../cluster/helpers/evidence.ts'
 import { commandAt, configSet } from '../server/helpers/steps.ts'
 import { type Group, groupsOf, type GroupView } from './helpers/groups.ts'
 import { openOutages } from './helpers/logged.ts'
+import { changePrimary } from './helpers/monitor-anew.ts'
 import { isLinked, obstacleOf, quoteRow } from './helpers/rows.ts'
 
 export const noGoodReplica: Rule = {
@@ -97,7 +98,7 @@ function problemOf(name: string, primary: string, evidence: Message[], steps?: R
     remedy: [
       { text: clusterRuleMessages.restartOnlyWithData },
       ...(steps ?? [{ text: sentinelRuleMessages.reachReplicas, startsServer: true }]),
-      { text: sentinelRuleMessages.promoteByHand, isFallback: true },
+      { text: joinMessages([sentinelRuleMessages.promoteByHand, ...changePrimary()]), isFallback: true },
     ],
   }
 }

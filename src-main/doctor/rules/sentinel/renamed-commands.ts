@@ -1,26 +1,23 @@
 import { asciiUpper } from '../../../shared/ascii.ts'
 import { sentinelRuleMessages } from '../../messages/sentinel.ts'
 import type { Rule } from '../../rule.ts'
-import type { ServerSnapshot } from '../../snapshot.ts'
+import { PROMOTION_COMMANDS, type ServerSnapshot } from '../../snapshot.ts'
 import { quoteSome } from '../cluster/helpers/evidence.ts'
 import { shortList } from '../server/helpers/node-list.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
-
-/** A sentinel promotes in one transaction, which fails whole if the server does not know one of these. */
-const NEEDED = ['multi', 'slaveof', 'config', 'client', 'exec']
 
 export const renamedCommands: Rule = {
   name: 'renamed-commands',
   reference: {
     finds:
-      'A redis.conf that renames a command which a promotion needs, beside a sentinel.conf that lacks the new name.',
+      'A server that has renamed a command which a promotion needs. In text, only beside a sentinel.conf that lacks the new name.',
     remedy: 'Tell each sentinel the new name, or use ACLs instead of `rename-command`.',
   },
   kinds: ['sentinel'],
   needs: [],
-  check({ servers, sentinels }) {
-    const unmapped = NEEDED.filter((name) =>
-      sentinels.some(({ mappedCommands }) => mappedCommands?.includes(name) === false),
+  check({ source, servers, sentinels }) {
+    const unmapped = PROMOTION_COMMANDS.filter(
+      (name) => source === 'live' || sentinels.some(({ mappedCommands }) => mappedCommands?.includes(name) === false),
     )
     const namesAt = (server: ServerSnapshot): string[] =>
       unmapped.filter((name) => server.renamedCommands?.includes(name)).map((name) => asciiUpper(name))

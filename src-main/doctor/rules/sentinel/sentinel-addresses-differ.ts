@@ -5,6 +5,7 @@ import type { Rule } from '../../rule.ts'
 import { shortList } from '../server/helpers/node-list.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
 import { type Group, groupsOf } from './helpers/groups.ts'
+import { monitorAnew } from './helpers/monitor-anew.ts'
 import { differsByIp, quoteRow } from './helpers/rows.ts'
 
 export const sentinelAddressesDiffer: Rule = {
@@ -30,7 +31,7 @@ function problemsOf({ name, views }: Group): Problem[] {
       impact: sentinelRuleMessages.noFailover,
       cause: sentinelRuleMessages.addressesDifferCause,
       evidence: views.map((view) => quoteRow(view, view.primary, 'runid')),
-      remedy: [{ text: sentinelRuleMessages.monitorAlike }],
+      remedy: [sentinelRuleMessages.monitorAlike, ...monitorAnew()].map((text) => ({ text })),
     },
   ]
 }

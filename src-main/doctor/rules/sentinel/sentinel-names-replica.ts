@@ -3,6 +3,7 @@ import { addressIn } from '../../replication-members.ts'
 import type { Rule } from '../../rule.ts'
 import { quoteSome } from '../cluster/helpers/evidence.ts'
 import { groupsOf } from './helpers/groups.ts'
+import { changePrimary } from './helpers/monitor-anew.ts'
 import { hasFlag, quoteRow } from './helpers/rows.ts'
 
 export const sentinelNamesReplica: Rule = {
@@ -26,6 +27,6 @@ export const sentinelNamesReplica: Rule = {
         impact: sentinelRuleMessages.namesReplicaImpact,
         cause: sentinelRuleMessages.namesReplicaCause,
         evidence: quoteSome(views, (view) => quoteRow(view, view.primary, 'role-reported', 'role-reported-time')),
-        remedy: [{ text: sentinelRuleMessages.monitorRealPrimary }],
+        remedy: [sentinelRuleMessages.monitorRealPrimary, ...changePrimary()].map((text) => ({ text })),
       })),
 }

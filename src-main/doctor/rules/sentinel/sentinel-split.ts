@@ -8,6 +8,7 @@ import { quoteSome } from '../cluster/helpers/evidence.ts'
 import { lacksReplicas } from '../replication/min-replicas.ts'
 import { shortList } from '../server/helpers/node-list.ts'
 import { type Group, groupsOf, type GroupView } from './helpers/groups.ts'
+import { changePrimary } from './helpers/monitor-anew.ts'
 import { claimsPrimaryForMs, CONVERSION_MS, isDown, isLinked, quoteRow } from './helpers/rows.ts'
 
 export const sentinelSplit: Rule = {
@@ -15,7 +16,8 @@ export const sentinelSplit: Rule = {
   reference: {
     finds:
       'Sentinels that name different primaries for a group, and a listed replica that has been a primary for over 30 s, or is one while they cannot reach it. It is an error if two of these servers run as primaries, or one refuses writes for lack of replicas.',
-    remedy: 'Copy the data of each primary first. Then reconnect the sentinels, or point them all at one primary.',
+    remedy:
+      'Copy the data of each primary first. Remove the group from all sentinels, set the roles, and monitor the chosen primary.',
   },
   kinds: ['sentinel'],
   needs: ['SENTINEL MASTERS'],
@@ -53,10 +55,10 @@ function problemsOf({ name, views, serverOf }: Group): Problem[] {
         ...refusing.map((server) => quoteFields(server, 'min_slaves_good_slaves', 'min-replicas-to-write')),
       ],
       remedy: [
-        { text: sentinelRuleMessages.secureBoth },
-        { text: sentinelRuleMessages.reunite },
-        { text: sentinelRuleMessages.monitorOne },
-      ],
+        sentinelRuleMessages.secureBoth,
+        sentinelRuleMessages.monitorOne,
+        ...changePrimary(sentinelRuleMessages.reunite),
+      ].map((text) => ({ text })),
     },
   ]
 }

@@ -8,6 +8,7 @@ export const findingsEn = {
     cause: 'Cause',
     evidence: 'Evidence',
     remedy: 'Remedy',
+    stepsTaken: 'I have taken the steps above',
     held: 'Only once that data is safe or not needed',
     fallback: 'Last resort',
     copyCommands: 'Copy the commands',

@@ -9,6 +9,7 @@ export const findingsZh: Wording<typeof findingsEn> = {
     cause: '原因',
     evidence: '依据',
     remedy: '处理方法',
+    stepsTaken: '我已完成上述步骤',
     held: '仅在上述数据已备份或不再需要时',
     fallback: '最后手段',
     copyCommands: '复制命令',

@@ -95,7 +95,7 @@ describe('the rules for sentinels', () => {
     expect(remedies['dead-sentinels']).toMatch(
       /SENTINEL REMOVE, start them only as it says. Otherwise.*bring them back/,
     )
-    expect(remedies['primary-lost-data']).toMatch(/deleted from its sentinel.conf.*Monitor.*sentinel that was down/)
+    expect(remedies['primary-lost-data']).toMatch(/deleted from its sentinel.conf.*MONITOR.*sentinel that was down/)
   })
 
   it('never lower the quorum to 1', () => {

@@ -88,7 +88,7 @@ export function hasKeysOf(former: Member, stranger: Member): boolean {
 }
 
 /** The open slots whose sources name this node as the target. */
-export function importsOf({ id, listings }: Member): { slot: number; sourceId: string }[] {
+function importsOf({ id, listings }: Member): { slot: number; sourceId: string }[] {
   return listings
     .flatMap(({ viewer }) => ownLine(viewer) ?? [])
     .flatMap(({ nodeId, migrating }) =>
@@ -98,4 +98,11 @@ export function importsOf({ id, listings }: Member): { slot: number; sourceId: s
 
 function isInterchangeable(former: Member, stranger: Member): boolean {
   return former.listings.some(hasNoAddress) && !(hasSlots(former) && hasSlots(stranger))
+}
+
+/** As they stand in its own line of nodes.conf. */
+export function importMarksOf(member: Member): string {
+  return importsOf(member)
+    .map(({ slot, sourceId }) => `[${slot}-<-${sourceId}]`)
+    .join(' ')
 }

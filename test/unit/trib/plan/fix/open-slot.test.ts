@@ -55,7 +55,7 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
   'stays where no node takes it in': {
     says: ['a owns it, to b', 'b', 'c to a'],
     lines: ['Set as migrating in: A,C', '>>> Case 4: Closing slot 5 on A'],
-    why: 'Slot 5 is on its way from A, but no node takes it in: a reshard that was interrupted at its beginning. It stays where it is.',
+    why: 'Slot 5 is on its way from A, but no node takes it in: probably a reshard that was interrupted at its beginning. It stays where it is. If the target has restarted since, keys that had moved may be only in its files or a backup.',
     steps: ['close slot 5 at c', 'close slot 5 at a'],
   },
   'is closed where it is leaving a node that does not have it': {
