@@ -249,7 +249,7 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
   removeShardIds: (command: string) =>
     `Remove the shard ids from the file. The node learns them again, so repeat this before each start until all nodes are upgraded: ${command}`,
   restoreImports:
-    'Only a node’s own line says which slots it was importing, and without that it deletes their keys at its start. So read the myself line of every other primary. For each [SLOT->-ID] there with this node’s id, this node’s own line must end with a space and [SLOT-<-ID], with that primary’s id.',
+    'Only a node’s own line says which slots it was importing, and without that it deletes their keys at its start. So read the myself line of every other primary. For each [SLOT->-ID] there with this node’s id, this node’s own line must end with a space and [SLOT-<-ID], with that primary’s id. The same holds with the arrows exchanged.',
   knownImports: (nodeId: string, marks: string) => `For ${nodeId}, that is: ${marks}`,
   checkDeleted:
     'Before any other repair, look in its log for keys that it deleted at the start. Those may now exist only in the copied files.',
@@ -257,10 +257,9 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
   flagsItselfImpact: 'While it is a primary, it can answer CLUSTERDOWN although the other nodes are ok.',
   flagsItselfCause:
     'Its line in nodes.conf was probably copied from another node. A node never clears that flag for itself.',
-  removeOwnFlag:
-    'Check that its configuration file has the running dir, dbfilename and appendonly. Stop it with SHUTDOWN SAVE, remove fail from the myself line of its nodes.conf, and start it.',
+  removeOwnFlag: 'Stop it with SHUTDOWN SAVE, remove fail from the myself line of its nodes.conf, and start it.',
   repairConf:
-    'Replace the damaged line with the line for the same id in CLUSTER NODES of another node. Remove the flags fail, fail? and myself from it, and any square brackets with their contents. If it is the node’s own line, begin its flags with myself. If the last line is missing, add “vars currentEpoch N lastVoteEpoch N”, where N is cluster_current_epoch in CLUSTER INFO.',
+    'Replace the damaged line with the line for the same id in CLUSTER NODES of another node, and add any lines that are missing. Remove the flags fail, fail? and myself from the new lines, and any square brackets with their contents. Then the flags of the node’s own line must begin with myself. If the last line is missing, add “vars currentEpoch N lastVoteEpoch N”, where N is cluster_current_epoch in CLUSTER INFO.',
   startRepaired:
     'Start the node. If it is a primary without a current append-only file, let a replica take over first, or the replicas would copy its empty or old data.',
   chained: (replica: string, other: string) => `${replica} follows ${other}, which is itself a replica.`,

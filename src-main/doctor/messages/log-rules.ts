@@ -36,7 +36,7 @@ export const logRuleMessages = defineMessages('logRule', {
   portTaken: 'Its port is in use or not permitted, or bind names an address that the machine does not have.',
   fileTaken: 'Another process uses its nodes.conf.',
   findOtherProcess:
-    'See with ss -ltnp whether this server runs already, and if so leave it running. Otherwise check bind, and give each server its own port and dir. Do not delete nodes.conf.',
+    'See with ss -ltnp whether this server runs already, and if so leave it running. Otherwise check bind, and give each server its own port and dir. Do not delete nodes.conf. A server that gets another dir needs its own files there, or it starts empty.',
   notSaved: (nodes: string) => `${nodes} cannot save the configuration.`,
   notSavedImpact: 'Nothing yet. After a restart the old file holds, which may name a former primary.',
   mountedFile: 'The file is mounted by itself into a container, so a new one cannot be renamed over it.',

@@ -135,7 +135,7 @@ export const membershipRuleMessages = defineMessages('membershipRule', {
   joinNone:
     'Send no CLUSTER MEET, and run no trib fix: an old copy could win a slot, or each node would become a cluster of its own. If any node still has its nodes.conf, stop here, and run the doctor with its address too.',
   chooseCopies:
-    'Stop the clients, and save every node once more. Nodes whose slots overlap were one shard. From each shard, put the saved RDB file of its last primary into one new folder, under names of their own. The old logs tell which node that was; key counts do not.',
+    'Stop the clients, and save every node once more. Nodes whose slots overlap were one shard. From each shard, put the saved RDB file of its last primary into one new folder, under names of their own. The old logs tell which node that was; key counts do not. Nodes that share only a few of their slots were different shards in a reshard, so take the files of both.',
   createAgain:
     'Stop the nodes, move their data files and nodes.conf to a safe place, and start them empty. Create the cluster with slotscope trib create, and load that folder with slotscope trib restore. Keep nodes.conf on a volume that outlives restarts.',
   nameless: (nodes: string) => `Clients get “?” as the address of ${nodes}.`,

@@ -156,9 +156,10 @@ export const replicationRuleMessages = defineMessages('replicationRule', {
   settingsDiffer: (nodes: string, names: string) => `Settings on ${nodes} differ from the primary’s: ${names}.`,
   settingsChange: 'Nothing yet. After a failover, the replica’s values apply.',
   settingsNotReplicated: 'Settings are not replicated. Probably a change reached only some nodes.',
-  alignSettings: 'Unless the difference is intended, give all nodes of the shard the same values.',
+  alignSettings:
+    'Unless the difference is intended, give all nodes of the shard the same values. A lower maxmemory or an eviction policy at a primary can delete keys at once.',
   copySettings:
-    'If the primary’s values are the intended ones, set them on the replicas. Otherwise change the primary.',
+    'If the primary’s values are the intended ones, set them on the replicas. Otherwise change the primary. A lower maxmemory or an eviction policy at a primary can delete keys at once.',
   restartForDatabases:
     'Change the number of databases in the replica’s configuration, and restart it while its primary is healthy. Move a replica’s RDB and AOF files elsewhere before it starts: only a full sync brings the writes that it has skipped. Before you stop one, check that its configuration makes it a replica, and that min-replicas-to-write is met without it.',
   usersDiffer: (nodes: string, names: string) => `Users on ${nodes} differ from the primary’s: ${names}.`,

@@ -212,16 +212,15 @@ export const clusterRuleZh: Translations['clusterRule'] = {
   removeShardIds: (command) =>
     `从文件中删除分片 ID。节点会重新获知它们，因此在所有节点升级完成之前，每次启动前都要重复此操作：${command}`,
   restoreImports:
-    '只有节点自己的行记录了它正在导入哪些槽；缺少该记录，它启动时会删除这些槽的键。因此请查看其他每个主节点的 myself 行。其中每有一个带本节点 ID 的 [SLOT->-ID]，本节点自己的行末尾就必须有空格和带该主节点 ID 的 [SLOT-<-ID]。',
+    '只有节点自己的行记录了它正在导入哪些槽；缺少该记录，它启动时会删除这些槽的键。因此请查看其他每个主节点的 myself 行。其中每有一个带本节点 ID 的 [SLOT->-ID]，本节点自己的行末尾就必须有空格和带该主节点 ID 的 [SLOT-<-ID]。箭头方向相反时同理。',
   knownImports: (nodeId, marks) => `对于 ${nodeId}，即：${marks}`,
   checkDeleted: '进行其他修复之前，请在它的日志中查看启动时是否删除了键。这些键现在可能只存在于复制出的文件中。',
   flagsItself: (node) => `${node} 把自己标记为故障。`,
   flagsItselfImpact: '它作为主节点时，即使其他节点正常，也可能回复 CLUSTERDOWN。',
   flagsItselfCause: 'nodes.conf 中它自己的行可能是从其他节点复制来的。节点不会清除自己的这个标记。',
-  removeOwnFlag:
-    '确认其配置文件中的 dir、dbfilename 和 appendonly 与运行值一致。用 SHUTDOWN SAVE 停止它，从其 nodes.conf 的 myself 行删除 fail，然后启动。',
+  removeOwnFlag: '用 SHUTDOWN SAVE 停止它，从其 nodes.conf 的 myself 行删除 fail，然后启动。',
   repairConf:
-    '用另一个节点 CLUSTER NODES 中相同 ID 的行替换损坏的行。删除其中的 fail、fail? 和 myself 标记，以及方括号及其内容。如果这是该节点自己的行，请在标记的开头加上 myself。如果缺少最后一行，请添加“vars currentEpoch N lastVoteEpoch N”，其中 N 为 CLUSTER INFO 中的 cluster_current_epoch。',
+    '用另一个节点 CLUSTER NODES 中相同 ID 的行替换损坏的行，并补上缺失的行。删除新行中的 fail、fail? 和 myself 标记，以及方括号及其内容。该节点自己那一行的标记必须以 myself 开头。如果缺少最后一行，请添加“vars currentEpoch N lastVoteEpoch N”，其中 N 为 CLUSTER INFO 中的 cluster_current_epoch。',
   startRepaired: '启动该节点。如果它是没有最新 AOF 文件的主节点，请先让副本接管，否则副本会复制它的空数据或旧数据。',
   chained: (replica, other) => `${replica} 跟随的 ${other} 本身也是副本。`,
   chainedImpact: '主节点故障时它无法接管，客户端也可能找不到它来读取。',

@@ -28,7 +28,7 @@ export const logRuleZh: Translations['logRule'] = {
   portTaken: '端口已被占用或不允许使用，或 bind 指定了本机没有的地址。',
   fileTaken: '另一个进程正在使用它的 nodes.conf。',
   findOtherProcess:
-    '用 ss -ltnp 查看该服务器是否已在运行；如果是，请让它继续运行。否则检查 bind，并为每个服务器设置各自的 port 和 dir。不要删除 nodes.conf。',
+    '用 ss -ltnp 查看该服务器是否已在运行；如果是，请让它继续运行。否则检查 bind，并为每个服务器设置各自的 port 和 dir。不要删除 nodes.conf。更换 dir 的服务器需要把自己的文件一并移过去，否则会以空数据启动。',
   notSaved: (nodes) => `${nodes} 无法保存配置。`,
   notSavedImpact: '暂无影响。重启后将使用旧文件，其中可能仍是以前的主节点。',
   mountedFile: '该文件被单独挂载到容器中，因此无法通过重命名来替换。',

@@ -111,7 +111,7 @@ export const membershipRuleZh: Translations['membershipRule'] = {
   joinNone:
     '不要发送 CLUSTER MEET，也不要运行 trib fix：旧的数据可能赢得某个槽，或者每个节点各自成为一个集群。如果还有节点保留着 nodes.conf，请到此为止，加上它的地址重新诊断。',
   chooseCopies:
-    '停止客户端，并再次保存每个节点。槽有重叠的节点原本属于同一个分片。从每个分片中取其最后一任主节点保存的 RDB 文件，以不同的文件名放入一个新文件夹。旧日志可以说明那是哪个节点，键的数量不能。',
+    '停止客户端，并再次保存每个节点。槽有重叠的节点原本属于同一个分片。从每个分片中取其最后一任主节点保存的 RDB 文件，以不同的文件名放入一个新文件夹。旧日志可以说明那是哪个节点，键的数量不能。只有少数槽重叠的节点是正在重新分片的不同分片，两者的文件都需要。',
   createAgain:
     '停止这些节点，把数据文件和 nodes.conf 移到安全的地方，然后以空状态启动。用 slotscope trib create 创建集群，再用 slotscope trib restore 加载那个文件夹。请把 nodes.conf 放在重启后仍然保留的卷上。',
   nameless: (nodes) => `客户端得到的 ${nodes} 的地址是“?”。`,

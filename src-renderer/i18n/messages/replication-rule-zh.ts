@@ -130,8 +130,10 @@ export const replicationRuleZh: Translations['replicationRule'] = {
   settingsDiffer: (nodes, names) => `${nodes} 的设置与主节点不同：${names}。`,
   settingsChange: '暂无影响。故障转移后将以副本的值为准。',
   settingsNotReplicated: '设置不会被复制。某次修改可能只应用到了部分节点。',
-  alignSettings: '除非差异是有意的，否则请让分片的所有节点使用相同的值。',
-  copySettings: '如果主节点的值才是想要的，请把它们设置到副本上；否则请修改主节点。',
+  alignSettings:
+    '除非差异是有意的，否则请让分片的所有节点使用相同的值。在主节点上调低 maxmemory 或启用淘汰策略，可能立即删除键。',
+  copySettings:
+    '如果主节点的值才是想要的，请把它们设置到副本上；否则请修改主节点。在主节点上调低 maxmemory 或启用淘汰策略，可能立即删除键。',
   restartForDatabases:
     '在副本的配置中修改数据库数量，并在主节点正常时重启副本。副本启动之前，请把它的 RDB 和 AOF 文件移到别处：只有全量同步才能补回它跳过的写入。停止副本之前，请确认其配置会使它成为副本，且没有它也能满足 min-replicas-to-write。',
   usersDiffer: (nodes, names) => `${nodes} 的用户与主节点不同：${names}。`,
