@@ -96,6 +96,7 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
   openImpact: 'Clients get ASK redirects for moving slots, and commands on several keys may get TRYAGAIN.',
   openWithoutImporter:
     'The target is not importing, so commands for moved or new keys are redirected back and forth until the client gives up.',
+  openWithoutSource: 'The source is not migrating, so any keys that have moved read as missing.',
   openAfterFailover:
     'One end of the move has failed over. Keys that had moved read as missing, or clients are redirected in a circle.',
   openEndDown: (nodes: string) => `${nodes}, one end of the move, is down. Requests for the keys that it holds fail.`,

@@ -11,7 +11,7 @@ import { missingPrimaries, refuseServingPrimaries } from '../lost-primaries.ts'
 import { splitHeadline, type SplitKeys } from '../mover/split-keys.ts'
 import { findHidingNodes, hiddenKeyFindings } from '../operation/hidden-slots.ts'
 import { resumeOperation, rollBackOperation } from '../operation/run-operation.ts'
-import { planBelief, planRivalClaims, planStray } from '../plan/fix/contested-slots.ts'
+import { planBelief, planRivalClaims, planStray, planTelling } from '../plan/fix/contested-slots.ts'
 import { planOpenSlot } from '../plan/fix/open-slot.ts'
 import type { Repair, SlotFact } from '../plan/fix/slot-fact.ts'
 import { ownersFirst, planCoverage } from '../plan/fix/uncovered-slots.ts'
@@ -32,7 +32,7 @@ import { refuseFailedState } from './fix-state.ts'
 import { clusterInfo } from './info.ts'
 import { announceRepair } from './repair-words.ts'
 import { RepairViews } from './repair-views.ts'
-import { wrongBeliefs } from './wrong-beliefs.ts'
+import { missedFailovers, wrongBeliefs } from './wrong-beliefs.ts'
 
 export interface FixRequest extends RejoinRequest {
   readonly searchMultipleOwners?: boolean | undefined
@@ -97,6 +97,7 @@ async function repairAll(request: FixRequest, splits: readonly SplitKeys[]): Pro
   await clusterInfo(request)
   await views.withNext((view) => run.promotions(view))
   await views.withNext((view) => run.rivalClaims(view))
+  await views.withNext((view) => run.importers(view))
   await views.withNext((view) => run.openSlots(view))
   await views.withNext((view) => run.coverage(view))
   await views.withNext((view) => run.owners(view))
@@ -167,6 +168,10 @@ class FixRun {
     const repair = withDoubts(planRivalClaims(facts.bySlot), facts)
     announceRepair(this.withTrueRisk(repair), view, this.request.onEvent)
     if ((await this.carryThrough(view, repair.steps)) === 'done') this.repairCount += 1
+  }
+
+  async importers(view: ClusterView): Promise<void> {
+    for (const belief of missedFailovers(view)) await this.apply(view, [planTelling(belief)])
   }
 
   async openSlots(view: ClusterView): Promise<void> {

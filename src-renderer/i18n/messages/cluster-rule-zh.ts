@@ -80,6 +80,7 @@ export const clusterRuleZh: Translations['clusterRule'] = {
   slotsOpen: (count) => `有 ${count} 个槽处于迁移中途。`,
   openImpact: '客户端访问迁移中的槽会收到 ASK 重定向，多键命令可能收到 TRYAGAIN。',
   openWithoutImporter: '目标节点未处于导入状态，针对已迁移的键或新键的命令会被来回重定向，直到客户端放弃。',
+  openWithoutSource: '源节点不在迁出状态，因此已迁移的键会被读作不存在。',
   openAfterFailover: '迁移的一端已发生故障转移。已迁移的键读起来像是不存在，或者客户端被循环重定向。',
   openEndDown: (nodes) => `迁移的一端 ${nodes} 已宕机，对它所持有的键的请求会失败。`,
   abandoned: '重新分片很可能被中断了：诊断期间没有任何迁移进展。',

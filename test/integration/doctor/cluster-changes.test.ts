@@ -89,6 +89,28 @@ describeKinds((kind) => {
     expect(await b.call('cluster', 'countkeysinslot', 3300)).toBe(KEY_COUNT)
   })
 
+  it('repairs in one run, from the importer, a slot whose source has failed over', async () => {
+    const [a, b, c, replica] = (await startCluster(kind)).nodes
+    await b.call('cluster', 'setslot', 3300, 'importing', await idOf(a))
+    await b.call('ping')
+    await expect
+      .poll(() => diagnoseLive([at(a)], QUICKLY))
+      .toContainEqual(expect.objectContaining({ rule: 'slots-open', severity: 'error' }))
+    await a.call('cluster', 'setslot', 3300, 'migrating', await idOf(b))
+    for (let n = 1; n < KEY_COUNT; n++) await a.call('migrate', '127.0.0.1', b.port, `{b}${n}`, 0, 5000)
+    await expect.poll(() => replica.call('dbsize')).toBe(1)
+    await a.crash()
+    await untilInfo(replica, 'role:master')
+    for (const node of [c, replica]) await expect.poll(() => node.text('cluster', 'info')).toContain('cluster_state:ok')
+    const { code, stdout } = await slotscope(['trib', 'fix', '--yes', at(b)], {
+      env: { SLOTSCOPE_HOME: b.folder },
+      timeoutMs: 90_000,
+    })
+    expect(code, stdout).toBe(0)
+    const keys = Array.from({ length: KEY_COUNT }, (_, n) => `{b}${n}`)
+    expect(await Promise.any([b, replica].map((node) => node.call('exists', ...keys)))).toBe(KEY_COUNT)
+  })
+
   it.runIf(IS_FULL)('gives an uncovered slot back to the primary that has its keys', async () => {
     const { nodes } = await startCluster(kind, { replicaCount: 0, timeoutMs: 5000 })
     await nodes[0].call('cluster', 'delslots', 3300)

@@ -13,7 +13,7 @@ export const slotsOpen: Rule = {
   name: 'slots-open',
   reference: {
     finds:
-      'Slots that are migrating or importing while no reshard is seen. Text cannot tell whether one is under way. It is an error if the node at the other end has become a replica, is not importing, or is down and has no slots.',
+      'Slots that are migrating or importing while no reshard is seen. Text cannot tell whether one is under way. It is an error if the node at the other end has become a replica, does not have the slot open, or is down and has no slots.',
     remedy: '`trib fix`, once no tool is moving slots.',
   },
   kinds: ['cluster'],
@@ -33,14 +33,19 @@ function inCluster(cluster: Cluster): Problem[] {
   const down = peers.filter((peer) => peer.isDown && !hasSlots(peer))
   const isBroken = peers.some(({ role }) => role === 'replica')
   const isCircular = cluster.source === 'live' && open.some((member) => lacksImporter(member, cluster))
-  const usual = isCircular ? clusterRuleMessages.openWithoutImporter : clusterRuleMessages.openImpact
-  const impact = isBroken ? clusterRuleMessages.openAfterFailover : usual
+  const mayHideKeys = cluster.source === 'live' && open.some((member) => lacksSource(member, cluster))
+  const harm = [
+    down.length > 0 && clusterRuleMessages.openEndDown(nodeList(down)),
+    isBroken && clusterRuleMessages.openAfterFailover,
+    isCircular && clusterRuleMessages.openWithoutImporter,
+    mayHideKeys && clusterRuleMessages.openWithoutSource,
+  ].find((impact) => impact !== false)
   return [
     {
-      severity: isBroken || isCircular || down.length > 0 ? 'error' : 'warning',
+      severity: harm ? 'error' : 'warning',
       nodes: addressesOf(open),
       summary: clusterRuleMessages.slotsOpen(value),
-      impact: down.length > 0 ? clusterRuleMessages.openEndDown(nodeList(down)) : impact,
+      impact: harm ?? clusterRuleMessages.openImpact,
       cause: open.every(({ server }) => server?.earlier?.view !== undefined)
         ? clusterRuleMessages.abandoned
         : clusterRuleMessages.openUndecided,
@@ -61,6 +66,15 @@ function lacksImporter({ listings }: Member, { members }: Cluster): boolean {
         !openSlotsOf(target).includes(slot) &&
         !rangesHave(target.slotRanges, slot)
       )
+    })
+}
+
+function lacksSource({ listings }: Member, { members }: Cluster): boolean {
+  return listings
+    .flatMap(({ line }) => line.importing)
+    .some(({ slot, fromNodeId }) => {
+      const source = members.get(fromNodeId)
+      return source?.server?.view !== undefined && !openSlotsOf(source).includes(slot)
     })
 }
 

@@ -108,3 +108,9 @@ export function planBelief({ nodeId, name, ownerId, ownerName, slots, isReplica 
     steps: [...tell, { do: 'set-owner', nodeId: ownerId, ranges }],
   }
 }
+
+/** The same without a new claim, for a node that ignores claims. */
+export function planTelling(belief: WrongBelief): Repair {
+  const repair = planBelief(belief)
+  return { ...repair, steps: repair.steps.filter((step) => step.do === 'tell-owner') }
+}
