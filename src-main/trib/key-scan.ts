@@ -25,11 +25,11 @@ export async function* scanKeys(node: TribNode): AsyncGenerator<readonly Bytes[]
 }
 
 /** The same without the check of their number, which fails at a replica that still counts expired keys. */
-export async function* listedKeys(node: TribNode): AsyncGenerator<readonly Bytes[]> {
+export async function* listedKeys(node: TribNode, type?: Bytes): AsyncGenerator<readonly Bytes[]> {
   const refuse = (reply: RespValue): never => {
     throw commandFailed(node, 'SCAN', reply)
   }
-  for await (const { keys } of scanNode((args) => node.send(args, LONG_TIMEOUT_MS), { count: SCAN_KEYS }, refuse))
+  for await (const { keys } of scanNode((args) => node.send(args, LONG_TIMEOUT_MS), { count: SCAN_KEYS, type }, refuse))
     yield keys
 }
 

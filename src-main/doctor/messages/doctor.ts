@@ -68,7 +68,7 @@ export const doctorMessages = defineMessages('doctor', {
   saveAfterCopy: (nodes: string) =>
     `${nodes} may have a good RDB file that was not loaded. Once you have copied it, save what is in memory, and copy that file too.`,
   copyOldFiles: (nodes: string) =>
-    `Look in the data directory of ${nodes}, and copy any RDB or append-only files elsewhere. They may hold data from before a restart, and the next step overwrites them. Do not go on if any other server uses that directory, or if the default user lacks any right and you turn on the append-only file before Redis 8.6 or Valkey 9.1.2.`,
+    `Look in the data directory of ${nodes}, and copy any RDB or append-only files elsewhere. They may hold data from before a restart, and the next step overwrites them. Do not go on if any other server uses that directory. Do not turn on the append-only file if the default user lacks any right (except from Valkey 9.1.2 on), or on Redis if fields of your hashes expire: loading it can then lose writes.`,
   mayDropData: (settings: string) =>
     `After the next change of ${settings}, the servers may evict keys or drop messages that they keep now. Go on only if your application can bear that.`,
   copiesUnseen:

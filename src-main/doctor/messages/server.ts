@@ -84,13 +84,14 @@ export const serverRuleMessages = defineMessages('serverRule', {
     'Servers on one host have the same dir and file name. That is harmless only if each has its own volume there.',
   separateFiles:
     'Give each of them a directory of its own, one at a time. Restart only a replica whose primary has all its keys, so fail a primary over first, to a new replica if need be. Check that its configuration makes it a replica, take along only its nodes.conf, and wait for its full sync. Move the last one too, although the finding is gone by then: its files are still mixed.',
-  wouldSkipWrites: (nodes: string) => `${nodes} can lose the writes of transactions and scripts at the next start.`,
+  wouldSkipWrites: (nodes: string) =>
+    `${nodes} can lose the writes of transactions, scripts or SORT at the next start.`,
   hasSkippedWrites: (nodes: string) => `${nodes} skipped commands while loading the append-only file.`,
   skippedWritesImpact: 'After the start, keys are missing or outdated, and replicas copy that.',
   loadsAsDefault:
-    'Some versions load the transactions in an append-only file with the rights of the default user, and skip what it may not do.',
+    'Some versions load the transactions or SORT commands in an append-only file with the rights of the default user, and skip what it may not do.',
   letAofLoad:
-    'If no client, replica or sentinel uses the default user, define it as “user default off resetpass ~* &* +@all” in the ACL or configuration file. That needs no restart: as another user, send ACL SETUSER default reset, then CLIENT KILL USER default, and only then set those rules. Otherwise upgrade to Redis 8.6 or Valkey 9.1.2, replicas first.',
+    'If no client, replica or sentinel uses the default user, define it as “user default off resetpass ~* &* +@all” in the ACL or configuration file. That needs no restart: as another user, send ACL SETUSER default reset, then CLIENT KILL USER default, and only then set those rules. Otherwise first give those a user of their own.',
   recoverSkipped:
     'The append-only file has the skipped writes until its next rewrite. Load the copy into a separate server without ACLs or cluster mode, and take the missing writes from there.',
   savePathChanged: (nodes: string) => `Probably an intruder has changed the path of the RDB file on ${nodes}.`,

@@ -136,8 +136,8 @@ export const repairMessages = defineMessages('repair', {
     `    To keep them, send CLUSTER FAILOVER TAKEOVER to ${node}, and run fix again. The primary then drops its own. If fix then names only that old primary, add --accept-data-loss.`,
   copyDataFirst: (node: string, primary: string) =>
     `    To keep them, send SAVE to ${node}, restart ${primary} with a copy of its data files, and run fix again.`,
-  rejoinUnfinished: (operationId: string) =>
-    `Operation ${operationId} is unfinished, and may have left automatic failover off. This repair turns it on again, except at replicas whose primary is not found.`,
+  rejoinUnfinished: (operationId: string, nodes: string) =>
+    `Operation ${operationId} is unfinished, and may have left automatic failover off at ${nodes}. This repair turns it on again, except at replicas whose primary is not found.`,
   mayStayBarred: (nodeId: string) =>
     `Node ${nodeId} was not found. If it comes back without a restart, set its cluster-replica-no-failover to no once it has synced.`,
   secureBoth:

@@ -1,4 +1,6 @@
+import type { Message } from '../../shared/message.ts'
 import type { LoadedNode } from '../cluster-view.ts'
+import { repairMessages } from '../messages/repair.ts'
 import type { JournalPlace } from './data-folder.ts'
 import { folderOfJournal, Journal, listAllJournals } from './journal.ts'
 
@@ -24,6 +26,14 @@ export function openRejoins(members: readonly LoadedNode[], place: JournalPlace)
     const unfoundIds = ids.filter((id) => !own.some(({ nodeId }) => nodeId === id))
     return own.length + comparedIds.length === 0 ? [] : [{ operationId, barredIds, comparedIds, unfoundIds }]
   })
+}
+
+export function barWarning(
+  { operationId, barredIds }: OpenRejoin,
+  members: readonly LoadedNode[],
+): Message | undefined {
+  const names = members.filter(({ myself }) => barredIds.includes(myself.nodeId)).map(({ node }) => node.name)
+  return names.length === 0 ? undefined : repairMessages.rejoinUnfinished(operationId, names.join(', '))
 }
 
 export function endRejoin({ operationId }: OpenRejoin, place: JournalPlace): void {

@@ -60,7 +60,7 @@ export async function refuseUnfitSuccessors(
     )
     await refuseUnfitRest(staying, primary, context)
   }
-  if (kind === 'spread') await refuseRiskySpread(steps, members)
+  if (kind === 'spread') await refuseRiskySpread(steps, members, context.signal)
 }
 
 async function refuseUnfitFor(

@@ -1,5 +1,6 @@
 import type { LoadedNode } from '../cluster-view.ts'
-import { commandStatsOf, successfulCallsIn } from '../command-calls.ts'
+import { commandStatsOf, lackingCommands, successfulCallsIn } from '../command-calls.ts'
+import { listedKeys } from '../key-scan.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import type { Message } from '../../shared/message.ts'
@@ -20,6 +21,16 @@ export async function replicationWarnings(primary: TribNode): Promise<Message[]>
   return [(await wasSent(primary, ['vadd'])) ? vectors : undefined, await lateFieldsWarning(primary)].filter(
     (text) => text !== undefined,
   )
+}
+
+/** A restart resets the command counts, and leaves a replica's old vectors. So this reads the keys. @throws TribRefusal, ConnectFailure */
+export async function vectorSetWarning(primary: TribNode, signal?: AbortSignal): Promise<Message | undefined> {
+  if ((await lackingCommands(primary, ['vadd'])).length > 0) return undefined
+  for await (const keys of listedKeys(primary, 'vectorset')) {
+    signal?.throwIfAborted()
+    if (keys.length > 0) return preflightMessages.vectorsNotReplicated(primary.name)
+  }
+  return undefined
 }
 
 /** The failovers of a restart come long after its confirmation. @throws ConnectFailure */

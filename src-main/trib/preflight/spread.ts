@@ -8,6 +8,7 @@ import { runningImports } from '../running-imports.ts'
 import type { TribNode } from '../trib-node.ts'
 import { onlyPersistentWarning, unsavedSyncWarning } from './persistence.ts'
 import { shardsAfter } from './replica-moves.ts'
+import { vectorSetWarning } from './replication-faults.ts'
 import { differenceFrom, unreadableFacts, weaknessesOf } from './weaker-nodes.ts'
 
 /**
@@ -15,7 +16,11 @@ import { differenceFrom, unreadableFacts, weaknessesOf } from './weaker-nodes.ts
  * true: what `replicate` and `failover` warn of stops it, and so does what cannot be read.
  * @throws TribRefusal, ConnectFailure
  */
-export async function refuseRiskySpread(steps: readonly Step[], members: readonly LoadedNode[]): Promise<void> {
+export async function refuseRiskySpread(
+  steps: readonly Step[],
+  members: readonly LoadedNode[],
+  signal?: AbortSignal,
+): Promise<void> {
   if (steps.length === 0) return
   for (const { node } of members) refuseAny([await unreadableFacts(node)])
   const successorIds = steps.flatMap((step) => (step.do === 'failover' ? [step.nodeId] : []))
@@ -34,6 +39,7 @@ export async function refuseRiskySpread(steps: readonly Step[], members: readonl
       differences.includes(undefined) ? undefined : differences[0],
       await onlyPersistentWarning(node, holders(after, former)),
       await unsavedSyncWarning(node),
+      takesOver ? await vectorSetWarning(primary, signal) : undefined,
     ])
   }
 }

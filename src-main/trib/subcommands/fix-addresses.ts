@@ -7,7 +7,7 @@ import type { TribListener } from '../event.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { withFoundNodes, type FoundNode, type SearchRequest } from '../join/node-search.ts'
 import { repairMessages } from '../messages/repair.ts'
-import { endRejoin, openRejoins } from '../operation/open-rejoins.ts'
+import { barWarning, endRejoin, openRejoins } from '../operation/open-rejoins.ts'
 import { refuseLoading } from '../preflight/rejoin-copies.ts'
 import { refuseDuplicateIds, refuseOpenReplicas } from '../preflight/rejoin-members.ts'
 import { refuseLossyRejoin, syncsWithData, type Risk } from '../preflight/rejoin.ts'
@@ -74,8 +74,7 @@ export function rejoinMovedNodes(request: RejoinRequest): Promise<Rejoined> {
   return withFoundNodes(request, async ({ members, unused, loading }) => {
     for (const text of unused) request.onEvent({ kind: 'warning', text })
     const open = openRejoins(members, request)
-    for (const { operationId } of open.filter(({ barredIds }) => barredIds.length > 0))
-      request.onEvent({ kind: 'warning', text: repairMessages.rejoinUnfinished(operationId) })
+    for (const text of open.flatMap((one) => barWarning(one, members) ?? [])) request.onEvent({ kind: 'warning', text })
     const changes = movedNodes(members)
     if (changes.length > 0 || request.lookAt?.length) await refuseDuplicateIds(members)
     refuseUnjoinable(members, changes)

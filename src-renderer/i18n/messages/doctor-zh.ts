@@ -62,7 +62,7 @@ export const doctorZh: Translations['doctor'] = {
   saveAfterCopy: (nodes) =>
     `${nodes} 可能有一份未载入的完好 RDB 文件。复制该文件之后，再保存内存中的数据，并把新文件也复制走。`,
   copyOldFiles: (nodes) =>
-    `请查看 ${nodes} 的数据目录，把其中的 RDB 或 AOF 文件复制到别处。它们可能保存着重启之前的数据，下一步会覆盖它们。如果还有其他服务器使用该目录，请不要继续；如果版本低于 Redis 8.6 或 Valkey 9.1.2，且 default 用户缺少任何权限，也不要开启 AOF。`,
+    `请查看 ${nodes} 的数据目录，把其中的 RDB 或 AOF 文件复制到别处。它们可能保存着重启之前的数据，下一步会覆盖它们。如果还有其他服务器使用该目录，请不要继续；如果 default 用户缺少任何权限（Valkey 9.1.2 及以上除外），或者在 Redis 上使用了哈希字段过期，也不要开启 AOF：加载它时可能丢失写入。`,
   mayDropData: (settings) =>
     `下一步修改 ${settings} 之后，服务器可能会淘汰现在保留的键，或丢弃现在保留的消息。只有在应用能够承受时才继续。`,
   copiesUnseen:

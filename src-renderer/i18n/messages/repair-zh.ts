@@ -99,8 +99,8 @@ export const repairZh: Translations['repair'] = {
     `要保留它们，请在 ${node} 上执行 CLUSTER FAILOVER TAKEOVER，然后再次修复。原主节点随后会丢弃自己的键。如果之后修复只提到那个原主节点，请加上 --accept-data-loss。`,
   copyDataFirst: (node, primary) =>
     `要保留它们，请在 ${node} 上执行 SAVE，用其数据文件的拷贝重启 ${primary}，然后再次修复。`,
-  rejoinUnfinished: (operationId) =>
-    `操作 ${operationId} 尚未完成，自动故障转移可能仍处于关闭状态。本次修复会重新开启它，找不到主节点的副本除外。`,
+  rejoinUnfinished: (operationId, nodes) =>
+    `操作 ${operationId} 尚未完成，${nodes} 的自动故障转移可能仍处于关闭状态。本次修复会重新开启它，找不到主节点的副本除外。`,
   mayStayBarred: (nodeId) =>
     `没有找到节点 ${nodeId}。如果它未经重启就恢复，请在同步完成后把它的 cluster-replica-no-failover 设为 no。`,
   secureBoth: '请先把所有节点的文件复制到别处，再停止客户端，在有键或函数的节点上执行 SAVE，并把新文件也复制走。',

@@ -70,12 +70,12 @@ export const serverRuleZh: Translations['serverRule'] = {
   samePath: '同一主机上的服务器使用了相同的 dir 和文件名。只有各自挂载了独立的卷时才没有问题。',
   separateFiles:
     '逐个为它们分配独立的目录。只重启副本，且其主节点须拥有它的全部键；主节点请先故障转移，必要时新增一个副本。确认配置会使它成为副本，只带上它的 nodes.conf，并等待全量同步完成。最后一个也要迁移：虽然届时该问题已不再显示，但它的文件仍是混杂的。',
-  wouldSkipWrites: (nodes) => `${nodes} 下次启动时可能丢失事务和脚本的写入。`,
+  wouldSkipWrites: (nodes) => `${nodes} 下次启动时可能丢失事务、脚本或 SORT 的写入。`,
   hasSkippedWrites: (nodes) => `${nodes} 加载 AOF 文件时跳过了命令。`,
   skippedWritesImpact: '启动后部分键缺失或过时，副本也会随之复制。',
-  loadsAsDefault: '某些版本以 default 用户的权限加载 AOF 文件中的事务，并跳过该用户无权执行的命令。',
+  loadsAsDefault: '某些版本以 default 用户的权限加载 AOF 文件中的事务或 SORT 命令，并跳过该用户无权执行的命令。',
   letAofLoad:
-    '如果没有客户端、副本或哨兵使用 default 用户，请在 ACL 文件或配置文件中把它的规则设为“off resetpass ~* &* +@all”。这无需重启：以其他用户先发送 ACL SETUSER default reset，再发送 CLIENT KILL USER default，之后才设置上述规则。否则请升级到 Redis 8.6 或 Valkey 9.1.2，先升级副本。',
+    '如果没有客户端、副本或哨兵使用 default 用户，请在 ACL 文件或配置文件中把它的规则设为“off resetpass ~* &* +@all”。这无需重启：以其他用户先发送 ACL SETUSER default reset，再发送 CLIENT KILL USER default，之后才设置上述规则。否则请先为它们创建各自的用户。',
   recoverSkipped:
     '在下次重写之前，AOF 文件仍保留着被跳过的写入。请把备份加载到一台未启用 ACL 和集群模式的独立服务器，再从中取回缺失的写入。',
   savePathChanged: (nodes) => `${nodes} 的 RDB 文件路径很可能已被入侵者更改。`,

@@ -47,7 +47,7 @@ describeKinds((kind) => {
     expect(await (await startIn(folder, ...args)).call('dbsize')).toBe(2)
   })
 
-  it('foresees whether a start skips the writes of a script, and names a user with which it does not', async () => {
+  it('foresees whether a start skips the writes of a script or SORT, and names a user with which it does not', async () => {
     const folder = temporaryFolder()
     const options = { ...QUICKLY, credentials: { username: 'admin', password: 'pw' } }
     const startWith = async (rules: string, appendonly = 'yes') => {
@@ -65,11 +65,13 @@ describeKinds((kind) => {
     const advice = linesOf(await found('restarts-empty', [unsaved], options))
     const first = await startWith('off -@all')
     await first.call('eval', "redis.call('set', 'a', 1) redis.call('set', 'b', 1)", 0)
+    await first.call('rpush', 'names', 'a')
+    await first.call('sort', 'names', 'alpha', 'get', '*', 'store', 'sorted')
     const before = await diagnoseLive([at(first)], options)
     await first.crash()
 
     const second = await startWith('off -@all')
-    const hasLost = (await second.call('dbsize')) === 0
+    const hasLost = (await second.call('dbsize')) < 4
     const fromLog = await diagnoseText([], { logs: { [at(second)]: second.process.output() } })
     expect([before, await diagnoseLive([at(second)], options), fromLog].map(severityIn)).toEqual(
       hasLost ? ['warning', 'error', 'error'] : [undefined, undefined, undefined],
@@ -78,6 +80,6 @@ describeKinds((kind) => {
     await second.crash()
 
     const cured = await startWith('off resetpass ~* &* +@all')
-    expect([await cured.call('dbsize'), severityIn(await diagnoseLive([at(cured)], options))]).toEqual([2, undefined])
+    expect([await cured.call('dbsize'), severityIn(await diagnoseLive([at(cured)], options))]).toEqual([4, undefined])
   })
 })

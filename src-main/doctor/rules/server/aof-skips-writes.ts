@@ -16,8 +16,8 @@ export const aofSkipsWrites: Rule = {
   name: 'aof-skips-writes',
   reference: {
     finds:
-      'An append-only file on a server whose `default` user may not run every write, and SELECT, on every key. From Redis 7.0 until 8.6, and on Valkey until 9.1.2, loading it can skip the writes of transactions and scripts. It is an error if a log or a primary’s INFO shows that a start has skipped commands.',
-    remedy: 'Upgrade, or give `default` all rights and turn it off. Recover skipped writes from a copy of the file.',
+      'An append-only file on a server whose `default` user may not run every write, and SELECT, on every key. From Redis 7.0 until 8.6, and on Valkey until 9.1.2, loading it can skip the writes of transactions and scripts. Later releases of Redis still skip SORT with BY or GET. It is an error if a log or a primary’s INFO shows that a start has skipped commands.',
+    remedy: 'Give `default` all rights and turn it off. Recover skipped writes from a copy of the file.',
   },
   needs: ['INFO', 'CONFIG GET', 'ACL LIST'],
   check(deployment) {

@@ -129,6 +129,8 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       await first.call('vadd', '{b}v', 'values', 2, 1, 2, 'e')
       await second.call('vadd', '{c}v', 'values', 2, 1, 2, 'e')
       expect(await problems(`spread --yes ${first.address}`)).toContain('have sent VADD')
+      await atAll([first, second], 'config resetstat')
+      expect(await problems(`spread --yes ${first.address}`)).toContain('have sent VADD')
     })
 
     it('is given no shard by spread if it needs no login, and takes no shard’s only persistence away', async () => {
