@@ -105,7 +105,7 @@ export function failureOfReply(message: string, address: NodeAddress): ConnectFa
   if (message.startsWith('NOAUTH')) return new ConnectFailure('no-auth', address, message)
   if (message.startsWith('WRONGPASS') || message.startsWith('ERR invalid password'))
     return new ConnectFailure('wrong-password', address, message)
-  if (NO_PASSWORD_SET.test(message)) return new ConnectFailure('wrong-password', address, message)
+  if (message.search(NO_PASSWORD_SET) === 0) return new ConnectFailure('wrong-password', address, message)
   if (message.startsWith('NOPERM')) return new ConnectFailure('no-permission', address, message)
   if (message.startsWith('ERR This instance has cluster support disabled'))
     return new ConnectFailure('not-a-cluster', address, message)

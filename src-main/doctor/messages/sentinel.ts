@@ -131,7 +131,7 @@ export const sentinelRuleMessages = defineMessages('sentinelRule', {
   loginCause:
     "These nodes answer the sentinels' PING with an error. Usually the password is missing or wrong. Protected mode, a busy script and a failed save have the same effect.",
   setPassword:
-    'Make sure that all servers of the group accept the same password, and give it to the sentinels. With an ACL user, set auth-user too. A failover that the sentinels have begun may then complete. If the errors go on, as with early releases of Redis 6.2, restart the sentinels one at a time.',
+    'Make sure that all servers of the group accept the same password, and give it to the sentinels. With an ACL user, set auth-user too. A failover that the sentinels have begun may then complete. If the errors go on, as with early releases of Redis 6.2, restart the sentinels one at a time. Sentinels that cannot log in do not find each other, so do the same at any that the doctor does not list.',
   setSentinelPassword:
     'Give all sentinels the same requirepass, or set sentinel-user and sentinel-pass in each sentinel.conf. Restart them one at a time.',
   cannotReach: (group: string, nodes: string) =>

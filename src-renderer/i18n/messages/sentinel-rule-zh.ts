@@ -108,7 +108,7 @@ export const sentinelRuleZh: Translations['sentinelRule'] = {
   replicasLateCause: '它们无法连接或登录新主节点，或者需要很长的全量同步。哨兵会一直等到 failover-timeout。',
   loginCause: '这些节点以错误应答哨兵的 PING。通常是密码缺失或错误。保护模式、繁忙的脚本和保存失败也有同样的效果。',
   setPassword:
-    '确保该组所有服务器接受同一密码，并将其告知哨兵。使用 ACL 用户时还需设置 auth-user。哨兵已发起的故障转移可能随后完成。如果错误仍然存在（例如 Redis 6.2 的早期版本），请逐个重启哨兵。',
+    '确保该组所有服务器接受同一密码，并将其告知哨兵。使用 ACL 用户时还需设置 auth-user。哨兵已发起的故障转移可能随后完成。如果错误仍然存在（例如 Redis 6.2 的早期版本），请逐个重启哨兵。无法登录的哨兵无法相互发现，因此请在诊断未列出的哨兵上执行同样的操作。',
   setSentinelPassword:
     '为所有哨兵设置相同的 requirepass，或在各自的 sentinel.conf 中设置 sentinel-user 和 sentinel-pass，然后逐个重启。',
   cannotReach: (group, nodes) => `${group} 的哨兵无法连通以下能应答诊断的节点：${nodes}。`,

@@ -116,7 +116,7 @@ function newUsersFirst(a: Difference, b: Difference): number {
 function copyUser({ replica, primary, user }: Difference): NodeCommand[] {
   const rules = rulesOf(primary, user)
   // A pasted line may have lost its last denials, and a binary pattern does not survive as text.
-  if (rules.length === 0 || primary.isPasted || /[\p{C}\uFFFD]/u.test([user, ...rules].join())) return []
+  if (rules.length === 0 || primary.isPasted || /[\p{C}\p{Zl}\p{Zp}\uFFFD]/u.test([user, ...rules].join())) return []
   const hashes = passwordsOf(primary, user).map((label) => `#${label.replace('secret', 'hash')}`)
   // Before Redis 7.0, `reset` allows all channels.
   return commandAt([replica], 'ACL', 'SETUSER', user, 'reset', 'resetchannels', ...rules, ...hashes)
