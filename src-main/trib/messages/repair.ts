@@ -133,9 +133,9 @@ export const repairMessages = defineMessages('repair', {
   diagnoseFirst: (node: string) =>
     `    Give slotscope doctor all addresses, and first correct the settings, clock or disk of ${node} if it reports them.`,
   takeOverFirst: (node: string) =>
-    `    To keep them, send CLUSTER FAILOVER TAKEOVER to ${node}, and run fix again. The primary then drops its own. If fix then names only that old primary, add --accept-data-loss.`,
+    `    To keep the replica's data, send CLUSTER FAILOVER TAKEOVER to ${node}, and run fix again. The primary then drops its own. If fix then names only that old primary, add --accept-data-loss.`,
   copyDataFirst: (node: string, primary: string) =>
-    `    To keep them, send SAVE to ${node}, restart ${primary} with a copy of its data files, and run fix again.`,
+    `    To keep its data, send SAVE to ${node}, restart ${primary} with a copy of its data files, and run fix again.`,
   rejoinUnfinished: (operationId: string, nodes: string) =>
     `Operation ${operationId} is unfinished, and may have left automatic failover off at ${nodes}. This repair turns it on again, except at replicas whose primary is not found.`,
   mayStayBarred: (nodeId: string) =>

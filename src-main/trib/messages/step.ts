@@ -42,6 +42,13 @@ export const stepMessages = defineMessages('step', {
   failOver: (primary: string, node: string, isPlain: boolean, mode: string) =>
     `fail over from ${primary} to ${node}${isPlain ? '' : ` (${mode})`}`,
   restart: (node: string) => `restart ${node}`,
+  hasNoCopy: (replica: string) =>
+    `[ERR] ${replica} has none of its primary's keys, and the primary would drop them when it returns.`,
+  siblingAhead: (other: string, replica: string) =>
+    `[ERR] The replica ${other} may have writes that ${replica} lacks, and would drop them.`,
+  forceAnyway:
+    '      Run the doctor again. To give them up, back up the shard, and force the failover with trib failover, without --only-if-down.',
+  orStopIt: 'or stop it until the others have joined',
   primaryMayBeAhead: (primary: string, replica: string) =>
     `[ERR] ${primary} is up, and may have writes that ${replica} lacks. Run the doctor again. To give them up, save ${primary}, copy its files, and force the failover with trib failover, without --only-if-down.`,
   primaryNotDown: (replica: string, reason: string) =>

@@ -121,6 +121,12 @@ async function refuseOldFollowers({ steps }: OperationPlan, { loaded }: ClusterV
   }
 }
 
+/** @throws TribRefusal, ConnectFailure */
+export async function refuseOlderReplica(replica: TribNode, primary: TribNode, otherwise: Message): Promise<void> {
+  if (!(await canFollow(replica, primary)) && !(await triesNewerVersions(replica)))
+    throw tooOld(replica, primary, otherwise)
+}
+
 /** Such a replica syncs as long as the data has no type that it lacks. */
 async function triesNewerVersions(replica: TribNode): Promise<boolean> {
   return (await serverFacts(replica)).isOurs || (await settingOf(replica, 'rdb-version-check')) === 'relaxed'

@@ -1,8 +1,10 @@
 import { infoOf } from '../import/live/info-of.ts'
 import type { FoundNode } from '../join/node-search.ts'
 import { repairMessages } from '../messages/repair.ts'
+import { stepMessages } from '../messages/step.ts'
 import { tribMessages } from '../messages/trib.ts'
 import { TribRefusal } from '../refusal.ts'
+import { refuseOlderReplica } from './new-replicas.ts'
 import { followersOf } from './rejoin-copies.ts'
 import { missingLogin } from './weaker-nodes.ts'
 
@@ -20,11 +22,13 @@ export async function refuseDuplicateIds(members: readonly FoundNode[]): Promise
   }
 }
 
-/** A pod can come back without its ACL file. @throws TribRefusal, ConnectFailure */
-export async function refuseOpenReplicas(members: readonly FoundNode[]): Promise<void> {
+/** A pod can come back without its ACL file, or with a newer image. @throws TribRefusal, ConnectFailure */
+export async function refuseUnfitFollowers(members: readonly FoundNode[]): Promise<void> {
   for (const primary of members.filter(({ myself }) => myself.role === 'primary'))
     for (const { node } of followersOf(primary, members)) {
       const lack = await missingLogin(node, primary.node)
       if (lack) throw new TribRefusal('TARGET_REFUSES', [tribMessages.error(lack)])
+      if ((await infoOf(node, 'replication')).get('master_link_status') !== 'up')
+        await refuseOlderReplica(node, primary.node, stepMessages.orStopIt)
     }
 }

@@ -5,6 +5,7 @@ import { tribMessages } from '../messages/trib.ts'
 import { chooseNode } from '../node-choice.ts'
 import { majorityOf } from '../plan/placement/outage.ts'
 import type { FailoverStep } from '../plan/step.ts'
+import { refuseWorseCopy } from '../preflight/better-copies.ts'
 import { refuseServingPrimary } from '../preflight/serving-primary.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseUnfitSuccessor } from '../steps/failover.ts'
@@ -20,7 +21,8 @@ export interface FailoverRequest extends ChangeRequest {
 /** Makes a replica the primary of its shard and waits until it is. @throws TribRefusal */
 export function failOver(request: FailoverRequest): Promise<ChangeOutcome> {
   return withLoadedCluster(request, async (view) => {
-    const { node, myself } = request.nodeId === undefined ? view.loaded[0]! : await chooseNode(view, request.nodeId)
+    const chosen = request.nodeId === undefined ? view.loaded[0]! : await chooseNode(view, request.nodeId)
+    const { node, myself } = chosen
     if (myself.primaryId === undefined) throw new TribRefusal('BAD_ARGUMENT', [tribMessages.isPrimary(node.name)])
     const primary = view.loaded.find((one) => one.myself.nodeId === myself.primaryId)
     if (primary === undefined && request.mode === 'plain')
@@ -35,6 +37,7 @@ export function failOver(request: FailoverRequest): Promise<ChangeOutcome> {
       signal: request.signal,
       ...(request.settings && { settings: request.settings }),
     })
+    if (onlyIfDown) await refuseWorseCopy(chosen, view.loaded)
     request.onEvent({ kind: 'step', text: `Failing over to ${node.name}` })
     const outcome = await carryOut(
       view,

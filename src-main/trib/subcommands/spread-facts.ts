@@ -89,7 +89,8 @@ async function readShard(primary: LoadedNode, { loaded }: ClusterView, places: N
     primary: await place(primary),
     replicas,
     replicasToWrite: neededCount,
-    minReplicas: Math.min(replicas.length, Math.max(1, neededCount)),
+    // One more, so that the shard still accepts writes after a failure.
+    minReplicas: Math.min(replicas.length, neededCount + 1),
   }
 }
 

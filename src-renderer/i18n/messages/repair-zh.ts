@@ -96,7 +96,7 @@ export const repairZh: Translations['repair'] = {
   raiseLimitFirst: (node) => `继续之前请调高 ${node} 的 maxmemory。它容纳不下这些键，作为主节点时会淘汰键或拒绝写入。`,
   diagnoseFirst: (node) => `请把所有地址交给 slotscope doctor；如果它报告 ${node} 的设置、时钟或磁盘有问题，请先纠正。`,
   takeOverFirst: (node) =>
-    `要保留它们，请在 ${node} 上执行 CLUSTER FAILOVER TAKEOVER，然后再次修复。原主节点随后会丢弃自己的键。如果之后修复只提到那个原主节点，请加上 --accept-data-loss。`,
+    `要保留该副本的数据，请在 ${node} 上执行 CLUSTER FAILOVER TAKEOVER，然后再次修复。原主节点随后会丢弃自己的键。如果之后修复只提到那个原主节点，请加上 --accept-data-loss。`,
   copyDataFirst: (node, primary) =>
     `要保留它们，请在 ${node} 上执行 SAVE，用其数据文件的拷贝重启 ${primary}，然后再次修复。`,
   rejoinUnfinished: (operationId, nodes) =>

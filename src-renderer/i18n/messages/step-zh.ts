@@ -35,6 +35,10 @@ export const stepZh: Translations['step'] = {
   failOver: (primary, node, isPlain, mode) =>
     `从 ${primary} 故障转移到 ${node}${isPlain ? '' : mode === 'force' ? '（强制）' : '（直接接管）'}`,
   restart: (node) => `重启 ${node}`,
+  hasNoCopy: (replica) => `${replica} 没有其主节点的任何键，主节点恢复后会丢弃这些键。`,
+  siblingAhead: (other, replica) => `副本 ${other} 可能有 ${replica} 缺少的写入，并会丢弃它们。`,
+  forceAnyway: '请再次运行诊断。如要放弃它们，请先备份该分片，再用不带 --only-if-down 的 trib failover 强制故障转移。',
+  orStopIt: '或者在其他节点重新加入之前停止它',
   primaryMayBeAhead: (primary, replica) =>
     `${primary} 正在运行，可能有 ${replica} 缺少的写入。请再次运行诊断。如要放弃这些写入，请先保存 ${primary} 并复制其文件，再用不带 --only-if-down 的 trib failover 强制故障转移。`,
   primaryNotDown: (replica, reason) =>

@@ -1,3 +1,5 @@
+import { rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import type { Finding } from '../../../src-main/doctor/finding.ts'
 import { applyRemedy, diagnoseLive } from '../../tools/support/doctor.ts'
@@ -109,6 +111,31 @@ describeKinds((kind) => {
     expect(code, stdout).toBe(0)
     const keys = Array.from({ length: KEY_COUNT }, (_, n) => `{b}${n}`)
     expect(await Promise.any([b, replica].map((node) => node.call('exists', ...keys)))).toBe(KEY_COUNT)
+  })
+
+  it('forces no failover to a replica that has restarted with old data or none', async () => {
+    const { nodes, restart } = await startCluster(kind, { replicaCount: 2 })
+    const [a, , , chosen, sibling] = nodes
+    await sibling.call('config', 'set', 'cluster-replica-no-failover', 'yes')
+    await sibling.call('cluster', 'replicate', await idOf(a))
+    await chosen.call('save')
+    await chosen.crash()
+    await a.call('set', '{b}0', 'new')
+    await sibling.call('readonly')
+    await expect.poll(() => sibling.call('get', '{b}0')).toBe('new')
+    await a.crash()
+    const force = async () => {
+      const back = await restart(chosen)
+      const { stdout, stderr } = await slotscope(['trib', 'failover', '--takeover', '--only-if-down', at(back)], {
+        env: { SLOTSCOPE_HOME: a.folder },
+      })
+      expect(await back.text('role')).toMatch(/^slave/)
+      await back.crash()
+      return stdout + stderr
+    }
+    expect(await force()).toContain(`${at(sibling)} may have writes`)
+    rmSync(join(chosen.folder, 'dump.rdb'))
+    expect(await force()).toContain("has none of its primary's keys")
   })
 
   it.runIf(IS_FULL)('gives an uncovered slot back to the primary that has its keys', async () => {
