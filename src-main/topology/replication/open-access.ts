@@ -12,7 +12,24 @@ export interface AccessFacts extends LoginFacts {
 export function isMoreOpen(one: AccessFacts, other: AccessFacts): boolean {
   const hasOnlyOtherCertificates = needsCertificate(other) === true && needsCertificate(one) === false
   const allowed = hasOnlyOtherCertificates ? ACCESS.none : (accessOf(other) ?? ACCESS.allKeys)
-  return (accessOf(one) ?? ACCESS.none) > allowed
+  return (accessOf(one) ?? ACCESS.none) > allowed || hasWiderUser(one, other)
+}
+
+/** Any user with `nopass` is open to all who know its name. */
+function hasWiderUser(one: AccessFacts, other: AccessFacts): boolean {
+  const openUsers = ({ users }: AccessFacts): string[][] =>
+    [...(users?.values() ?? [])].map((rules) => rules.split(' ')).filter((rules) => accessBy(rules) > ACCESS.none)
+  if (other.users === undefined) return false
+  return openUsers(one).some(
+    (own) => accessBy(own) >= ACCESS.someKeys && !openUsers(other).some((rules) => grantsAll(rules, own)),
+  )
+}
+
+/** It goes by the words of the grants, and does not compare denials. */
+function grantsAll(rules: readonly string[], others: readonly string[]): boolean {
+  return others
+    .filter((rule) => /^[+~%]/.test(rule))
+    .every((rule) => rules.includes(rule) || rules.includes(rule.startsWith('+') ? '+@all' : '~*'))
 }
 
 function needsCertificate({ config }: AccessFacts): boolean | undefined {

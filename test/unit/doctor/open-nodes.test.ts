@@ -41,3 +41,15 @@ it('copies no user down a chain of replicas', () => {
   ]
   expect(findingsOf(snapshot(servers)).find(({ rule }) => rule === 'users-differ').nodes).toEqual(['b:1'])
 })
+
+it.each([
+  [{ default: OPEN }, { default: 'on nopass ~* +@read' }],
+  [{ default: 'on nopass ~* +get' }, { default: 'on nopass ~public:* +get' }],
+  [
+    { default: 'off', app: OPEN },
+    { default: 'off', app: 'on ~* +@all' },
+  ],
+])('takes %j for more open than %j', (...users) => {
+  const [wide, narrow] = users.map((each) => ({ users: fields(each) }))
+  expect([isMoreOpen(wide, narrow), isMoreOpen(narrow, wide), isMoreOpen(wide, wide)]).toEqual([true, false, false])
+})
