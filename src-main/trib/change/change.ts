@@ -252,8 +252,21 @@ export async function carryOut(
   }
   if (change.question !== undefined && request.confirm !== undefined && !(await request.confirm(change.question)))
     throw new TribRefusal('DECLINED', ['*** Aborting...'])
+  await recheckAfterQuestion(plan, request)
   await runOperation(withElectableIds(plan, view.loaded), request)
   return 'done'
+}
+
+/** A node can restart with other settings while the user reads a spread. The warnings have been shown. */
+async function recheckAfterQuestion(plan: OperationPlan, request: ChangeRequest): Promise<void> {
+  if (plan.kind !== 'spread' || request.confirm === undefined) return
+  const allowsEviction = request.settings?.allowsEviction === true
+  const view = await loadCluster(request.seed, request)
+  try {
+    await refuseUnfitSuccessors(plan, view.loaded, { onEvent: () => undefined, signal: request.signal, allowsEviction })
+  } finally {
+    view.close()
+  }
 }
 
 /** Earlier repairs of the same run may have changed the slots since the view was loaded. */
@@ -343,6 +356,7 @@ export function carryOutSaved(plan: OperationPlan, request: ChangeRequest): Prom
     )
       throw new TribRefusal('DECLINED', ['*** Aborting...'])
     await refuseUsedNewcomers(plan, view, request)
+    await recheckAfterQuestion(plan, request)
     await runOperation(withElectableIds(plan, view.loaded), request)
     return 'done'
   })

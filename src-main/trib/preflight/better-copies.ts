@@ -1,12 +1,13 @@
 import { hasAllWrites } from '../../topology/replication/sync-loss.ts'
-import type { LoadedNode } from '../cluster-view.ts'
 import { copyOf } from '../databases.ts'
 import { stepMessages } from '../messages/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import { replicaHolding } from '../replica-link.ts'
+import type { Holder } from '../verify/snapshot.ts'
 
 /** The replica may have restarted since it was chosen, and servers check nothing in a forced failover. @throws TribRefusal, ConnectFailure */
-export async function refuseWorseCopy({ node, myself }: LoadedNode, members: readonly LoadedNode[]): Promise<void> {
+export async function refuseWorseCopy({ node, myself }: Holder, members: readonly Holder[]): Promise<void> {
+  if (myself.primaryId === undefined) return
   if ((await replicaHolding(node)) === 'never-synced')
     throw new TribRefusal('NOT_SYNCED', [stepMessages.hasNoCopy(node.name), stepMessages.forceAnyway])
   const own = await copyOf(node)

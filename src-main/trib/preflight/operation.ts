@@ -18,6 +18,7 @@ import { preflightMessages } from '../messages/preflight.ts'
 import { reachable } from '../verify/holders.ts'
 import { slotsOfStep } from '../verify/scope.ts'
 import type { Holder } from '../verify/snapshot.ts'
+import { refuseWorseCopy } from './better-copies.ts'
 import { refuseChangedSlots } from './changed-slots.ts'
 import { refuseEarlyFieldExpiry } from './clocks.ts'
 import type { ComingMove } from './coming-move.ts'
@@ -51,7 +52,7 @@ export async function preflightOperation(
 ): Promise<Preflight> {
   const left = { kind: plan.kind, steps: plan.steps.filter((_, index) => !isBehind(index, direction, past)) }
   const members =
-    mayEndangerCopies(left) || left.steps.some((step) => slotsOfStep(step).length > 0)
+    plan.kind === 'failover' || mayEndangerCopies(left) || left.steps.some((step) => slotsOfStep(step).length > 0)
       ? await reachable(
           context.nodes,
           context.nodes.members.map(({ nodeId }) => nodeId),
@@ -59,8 +60,12 @@ export async function preflightOperation(
       : []
   // The step checks this too, but its refusal leaves an unfinished operation.
   const [first] = plan.steps
-  if (past === undefined && first?.do === 'failover' && first.onlyIfDown)
-    await refuseServingPrimary(await context.nodes.get(first.nodeId), context.access)
+  if (past === undefined && first?.do === 'failover' && first.onlyIfDown) {
+    const node = await context.nodes.get(first.nodeId)
+    await refuseServingPrimary(node, context.access)
+    // `fix` chooses the replica itself, and asks before it promotes an empty one.
+    if (plan.kind === 'failover') await refuseWorseCopy({ node, ...(await node.view()) }, members)
+  }
   await refuseEndangeredCopies(left, members, past === undefined)
   refuseChangedSlots(
     plan,

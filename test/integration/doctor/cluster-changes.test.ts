@@ -138,6 +138,24 @@ describeKinds((kind) => {
     expect(await force()).toContain("has none of its primary's keys")
   })
 
+  it('refuses a saved failover whose replica has restarted empty since', async () => {
+    const { nodes, restart } = await startCluster(kind)
+    const [a, , , replica] = nodes
+    const trib = (...args) =>
+      slotscope(['trib', 'failover', ...args, at(replica)], { env: { SLOTSCOPE_HOME: a.folder } })
+    const plan = join(a.folder, 'plan.json')
+    await replica.call('config', 'set', 'cluster-replica-no-failover', 'yes')
+    await a.crash()
+    await expect
+      .poll(async () => (await trib('--takeover', '--only-if-down', '--dry-run', '--plan-out', plan)).code)
+      .toBe(0)
+    await replica.crash()
+    rmSync(join(replica.folder, 'dump.rdb'), { force: true })
+    await restart(replica)
+    const { stdout, stderr } = await trib('--yes', '--plan', plan)
+    expect(stdout + stderr).toContain("has none of its primary's keys")
+  })
+
   it.runIf(IS_FULL)('gives an uncovered slot back to the primary that has its keys', async () => {
     const { nodes } = await startCluster(kind, { replicaCount: 0, timeoutMs: 5000 })
     await nodes[0].call('cluster', 'delslots', 3300)

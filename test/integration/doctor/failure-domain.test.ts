@@ -131,6 +131,18 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
         .toContain('If host one fails, no replica can take over')
     })
 
+    it('spread compares the nodes again after its question', async () => {
+      const shards = await placedCluster(kind, '23 24 32')
+      const confirm = async () => {
+        for (const [, replica] of shards) await replica.call('config', 'set', 'maxclients', 77)
+        return true
+      }
+      const { host, port } = shards[0][0]
+      const request = { seed: { host, port }, journalFolder: temporaryFolder(), onEvent: () => undefined, confirm }
+      await expect(makeChange({ kind: 'spread' }, request)).rejects.toThrow('maxclients')
+      expect(await layoutOf(shards.flat())).toEqual(['23', '24', '32'])
+    })
+
     it('spread is rolled back and resumed, and refuses an old plan', async () => {
       const nodes = (await placedCluster(kind, '22 22 43')).flat()
       const [{ address, host, port }] = nodes
