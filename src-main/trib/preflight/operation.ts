@@ -52,7 +52,7 @@ export async function preflightOperation(
 ): Promise<Preflight> {
   const left = { kind: plan.kind, steps: plan.steps.filter((_, index) => !isBehind(index, direction, past)) }
   const members =
-    plan.kind === 'failover' || mayEndangerCopies(left) || left.steps.some((step) => slotsOfStep(step).length > 0)
+    mayEndangerCopies(left) || left.steps.some((step) => slotsOfStep(step).length > 0)
       ? await reachable(
           context.nodes,
           context.nodes.members.map(({ nodeId }) => nodeId),
