@@ -64,7 +64,7 @@ function commentedOut(step: FindingStep): FindingStep {
 function unconfirmed(steps: readonly FindingStep[]): FindingStep[] {
   const first = steps.find(({ commands }) => commands?.length)
   return steps.map((step) => ({
-    ...(step.commands?.length ? { ...commentedOut(step), isUnconfirmed: true } : step),
+    ...(step.commands?.length ? commentedOut(step) : step),
     text: step === first ? joinMessages([step.text, doctorMessages.confirmText]) : step.text,
   }))
 }

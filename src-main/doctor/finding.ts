@@ -88,8 +88,6 @@ export interface Problem {
 export interface FindingStep extends RemedyStep {
   /** It waits for the user's decision. */
   readonly isHeld?: boolean | undefined
-  /** Its commands come from text or a saved file, so the servers may have changed since. */
-  readonly isUnconfirmed?: boolean | undefined
   /** Its commands and its plan, as lines for a shell. Remedies get pasted in one go, so held ones are commented out. */
   readonly shell: readonly string[]
 }

@@ -30,7 +30,7 @@ export async function countCalls(node: TribNode, command: string): Promise<numbe
 }
 
 /** None if this user may not ask. @throws ConnectFailure */
-export async function lackingCommands(node: TribNode, names: readonly string[]): Promise<string[]> {
+export async function lackingCommands(node: Pick<TribNode, 'send'>, names: readonly string[]): Promise<string[]> {
   const infos = replyItems(await node.send(['COMMAND', 'INFO', ...names]))
   return infos?.length === names.length ? names.filter((_, i) => (replyItems(infos[i]!)?.length ?? 0) === 0) : []
 }

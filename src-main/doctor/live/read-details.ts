@@ -1,4 +1,3 @@
-import { CommandTable } from '../../client/commands/command-table.ts'
 import { readSetup } from '../../metrics/tables/node-setup.ts'
 import { fieldsOf, itemsOf, numberOf, timeOf } from '../../metrics/tables/survey.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
@@ -6,6 +5,7 @@ import { formatAddress } from '../../shared/address.ts'
 import { asciiUpper } from '../../shared/ascii.ts'
 import { textFromBytes } from '../../shared/text.ts'
 import { localAddressIn } from '../../topology/moved-nodes.ts'
+import { lackingCommands } from '../../trib/command-calls.ts'
 import { runningImports } from '../../trib/running-imports.ts'
 import { numberAt } from '../fields.ts'
 import type { SecretLabels } from '../secrets.ts'
@@ -33,7 +33,7 @@ export async function readDetails(
     asker.ask('CLIENT', 'LIST', ...(hasFewClients ? [] : ['TYPE', 'slave'])),
     view && runningImports(asker),
     view && asker.ask('CLIENT', 'INFO'),
-    view ? undefined : missingCommands(asker),
+    view ? undefined : lackingCommands(asker, PROMOTION_COMMANDS),
   ])
   const localAddress = localAddressIn(textOf(ownClient))
   const labelled = (hashes: string): string => hashes.replace(/[^ ]+/g, (word) => secrets.ofHash(word.slice(1)))
@@ -50,12 +50,6 @@ export async function readDetails(
     localAddress: localAddress && formatAddress(localAddress),
     migrationCount: imports?.length,
   }
-}
-
-async function missingCommands(asker: ServerAsker): Promise<string[] | undefined> {
-  const reply = await asker.ask('COMMAND', 'INFO', ...PROMOTION_COMMANDS)
-  const known = reply && CommandTable.fromReply(reply).names()
-  return known && PROMOTION_COMMANDS.filter((name) => !known.includes(name))
 }
 
 function asText(fields: Fields | undefined, valueOf = textFromBytes): Fields | undefined {

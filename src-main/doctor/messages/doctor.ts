@@ -80,7 +80,7 @@ export const doctorMessages = defineMessages('doctor', {
   stopSyncing: (node: string) =>
     `${node} keeps trying to sync, and drops its keys if that succeeds. So first give it a login that fails. A sync that has begun would go on: unless this node’s INFO shows loading:1, end it right afterwards with CLIENT KILL TYPE replica at its primary. Back this node up at once, and repair nothing while its primary’s INFO lists it.`,
   closeReplicaFirst: (nodes: string) =>
-    `Unlike elsewhere in the shard, no login is needed at ${nodes}, so anyone who can connect could read the data and masterauth there. First give it the same protection: a password or fewer rights for the default user, or client certificates on all ports. Then end its open connections with CLIENT KILL USER default.`,
+    `Unlike elsewhere in the shard, no login is needed at ${nodes}, so anyone who can connect could read the data and masterauth there. First give it the same protection: a password or fewer rights for the default user, or client certificates on all ports. Then end its open connections with CLIENT KILL USER default. Do the same for any other user with nopass.`,
   makeRoomForBacklog: 'Raise its maxmemory before a replica connects, or it will evict keys or refuse writes.',
   checkNodesFiles:
     'A node that cannot write its nodes.conf exits at any change of the cluster, so CLUSTER SAVECONFIG must answer OK at each first.',

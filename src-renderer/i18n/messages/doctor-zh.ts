@@ -73,7 +73,7 @@ export const doctorZh: Translations['doctor'] = {
   stopSyncing: (node) =>
     `${node} 在不断尝试同步，一旦成功就会丢弃自己的键。请先给它设置一个会失败的登录。已经开始的同步仍会继续：除非该节点的 INFO 显示 loading:1，否则请随即在其主节点上执行 CLIENT KILL TYPE replica 来中止。请立即备份该节点；主节点的 INFO 仍列出它时，不要做任何修复。`,
   closeReplicaFirst: (nodes) =>
-    `与分片中的其他节点不同，${nodes} 无需登录，任何能连接的人都可以读取其中的数据和 masterauth。请先给它同样的保护：为 default 用户设置密码或收回权限，或在所有端口上要求客户端证书。然后用 CLIENT KILL USER default 断开已有连接。`,
+    `与分片中的其他节点不同，${nodes} 无需登录，任何能连接的人都可以读取其中的数据和 masterauth。请先给它同样的保护：为 default 用户设置密码或收回权限，或在所有端口上要求客户端证书。然后用 CLIENT KILL USER default 断开已有连接。对其他带 nopass 的用户也要这样做。`,
   makeRoomForBacklog: '请在副本连接之前调高它的 maxmemory，否则它会淘汰键或拒绝写入。',
   checkNodesFiles:
     '写不了 nodes.conf 的节点会在集群发生任何变更时退出，因此请先确认每个节点对 CLUSTER SAVECONFIG 都返回 OK。',
