@@ -148,7 +148,10 @@ describe('Lua itself', () => {
         "local parts = {'\\27', 'Lua', nil} local i = 0 return load(function() i = i + 1 return parts[i] end) == nil",
         /^:1\r\n$/,
       ],
-      ["return load(function() return ('x'):rep(1000000) end) == nil", /^-ERR user_script:1: not enough memory/],
+      [
+        "local part = ('x'):rep(1000000) return load(function() return part end) == nil",
+        /^-ERR user_script:1: not enough memory/,
+      ],
       ...['getfenv', 'setfenv', 'debug', 'os', 'io', 'require', 'package', 'module', 'dofile', 'loadfile', 'print'].map(
         (name) =>
           [
@@ -250,9 +253,9 @@ it(
             "#!lua name=mine\nredis.register_function('one', function() return 1 end)",
           ),
         ).toBe('$4\r\nmine\r\n')
-        expect(await client.ask('EVAL', "local t = {} for i = 1, 1e9 do t[i] = ('x'):rep(1e7) .. i end", '0')).toMatch(
-          /^-ERR .*not enough memory/,
-        )
+        expect(
+          await client.ask('EVAL', "local t, part = {}, ('x'):rep(1e7) for i = 1, 1e9 do t[i] = part .. i end", '0'),
+        ).toMatch(/^-ERR .*not enough memory/)
         expect(await client.ask('FCALL', 'one', '0')).toBe(':1\r\n')
         expect(await client.ask('EVAL', 'return 2', '0')).toBe(':2\r\n')
       },
