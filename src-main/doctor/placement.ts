@@ -12,7 +12,7 @@ import { isUnanswered } from './rules/membership/helpers/bus.ts'
 import { forgottenReplicas } from './rules/membership/helpers/forgotten.ts'
 import { strangersIn } from './rules/membership/helpers/strangers.ts'
 import { withForeignKeys } from './rules/replication/helpers/links.ts'
-import { differsByIp, lacksRights, monitoredNames } from './rules/sentinel/helpers/rows.ts'
+import { differsByIp, hasFlag, lacksRights, monitoredNames } from './rules/sentinel/helpers/rows.ts'
 import { addressesOf } from './rules/server/helpers/servers.ts'
 import type { Fields, MonitoredGroup, ServerSnapshot } from './snapshot.ts'
 
@@ -198,7 +198,9 @@ function suitsSentinels(member: Member, { sentinels }: Deployment): boolean {
   const groups = sentinels.flatMap((each) => each.groups ?? [])
   const isUnknown =
     group === undefined && groups.every(({ primary, replicas }) => numberAt(primary, 'num-slaves') === replicas.length)
-  const isRefused = group?.replicas.some((row) => isOwn(row) && lacksRights(row, member.server))
+  const isRefused = group?.replicas.some(
+    (row) => isOwn(row) && (hasFlag(row, 'disconnected') || lacksRights(row, member.server)),
+  )
   return priority !== 0 && member.flagged === undefined && isRecent && !isUnknown && !isRefused
 }
 

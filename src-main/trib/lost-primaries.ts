@@ -81,7 +81,7 @@ export async function refuseServingPrimaries(view: Nodes, missing: readonly Miss
 
 /**
  * A repair knows only the nodes that answered when it was planned, which may be long ago. Call this right before it begins.
- * @throws TribRefusal NOT_REPAIRED if a primary that it takes for lost is back; ConnectFailure
+ * @throws TribRefusal NOT_REPAIRED if a primary that it takes for lost is back, or a replica of one; ConnectFailure
  */
 export async function refuseReturnedPrimaries({
   nodes,
@@ -96,7 +96,9 @@ export async function refuseReturnedPrimaries({
       .map((line) => [line.nodeId, line]),
   )
   const view = { loaded, missing: [...unplanned.values()].map((line) => ({ line, failure: undefined })) }
-  for (const missing of missingPrimaries(view)) {
+  const lost = missingPrimaries(view)
+  const orphans = view.missing.filter(({ line }) => lost.some((primary) => primary.line.nodeId === line.primaryId))
+  for (const missing of [...lost, ...orphans]) {
     const asked = loadDespiteGossip(missing.line, loaded[0]!.node.address, access).then((one) => {
       if (!('node' in one)) return isStillServing(view, one)
       one.node.close()
@@ -106,6 +108,7 @@ export async function refuseReturnedPrimaries({
       )
     })
     if (!(await Promise.race([asked, delay(ANSWER_MS, false, { ref: false })]))) continue
-    throw new TribRefusal('NOT_REPAIRED', [repairMessages.primaryBack(formatAddress(missing.line.address))])
+    const isBack = lost.includes(missing) ? repairMessages.primaryBack : repairMessages.replicaBack
+    throw new TribRefusal('NOT_REPAIRED', [isBack(formatAddress(missing.line.address))])
   }
 }

@@ -252,18 +252,18 @@ export async function carryOut(
   }
   if (change.question !== undefined && request.confirm !== undefined && !(await request.confirm(change.question)))
     throw new TribRefusal('DECLINED', ['*** Aborting...'])
-  await recheckAfterQuestion(plan, request)
+  if (change.question !== undefined) await recheckAfterQuestion(plan, request)
   await runOperation(withElectableIds(plan, view.loaded), request)
   return 'done'
 }
 
-/** A node can restart with other settings while the user reads a spread. The warnings have been shown. */
+/** A node can fail, or restart with other settings, while the user reads the plan. The warnings have been shown. */
 async function recheckAfterQuestion(plan: OperationPlan, request: ChangeRequest): Promise<void> {
-  if (plan.kind !== 'spread' || request.confirm === undefined) return
-  const allowsEviction = request.settings?.allowsEviction === true
+  if ((plan.kind !== 'spread' && plan.kind !== 'replicate') || request.confirm === undefined) return
   const view = await loadCluster(request.seed, request)
   try {
-    await refuseUnfitSuccessors(plan, view.loaded, { onEvent: () => undefined, signal: request.signal, allowsEviction })
+    refuseOtherRoles(plan, view)
+    await preflightMembers(plan, view, { ...request, onEvent: () => undefined })
   } finally {
     view.close()
   }

@@ -188,6 +188,8 @@ export const preflightMessages = defineMessages('preflight', {
     `${node} would skip the writes of transactions and scripts when it loads its append-only file, because its default user lacks rights.`,
   commandDiffers: (node: string, primary: string, command: string) =>
     `Only one of ${node} and ${primary} knows ${command} by that name, and a replica skips the writes that it does not know. Compare their versions and rename-command lines.`,
+  clientCommandDiffers: (node: string, other: string, command: string) =>
+    `Clients can run ${command} at only one of ${node} and ${other}. Compare their versions and rename-command lines.`,
   chooseMovesYourself:
     '      Correct that first. If you accept the risk, make the changes yourself with trib replicate and trib failover.',
   migrationRunning: (target: string) =>

@@ -22,6 +22,8 @@ export const repairMessages = defineMessages('repair', {
   primaryNotLost: (address: string) =>
     `*** trib cannot use master ${address}, but the cluster has not lost it. It would drop its keys if another node took its place.`,
   giveAccess: '    Give trib access to it. If it hangs, run fix again after the node timeout.',
+  replicaBack: (replica: string) =>
+    `[ERR] The replica ${replica} runs, but did not answer when this repair was planned. It may have the lost primary's keys. Run fix again once it answers.`,
   primaryBack: (address: string) =>
     `*** Master ${address} is back, and this repair was planned without it. Run fix again once the other nodes have noticed it.`,
   straysUncounted: (node: string) => `Stray keys at ${node} cannot be counted until its atomic migration has ended.`,

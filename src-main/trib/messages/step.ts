@@ -44,6 +44,8 @@ export const stepMessages = defineMessages('step', {
   restart: (node: string) => `restart ${node}`,
   hasNoCopy: (replica: string) =>
     `[ERR] ${replica} has none of its primary's keys, and the primary would drop them when it returns.`,
+  restartedSinceChoice: (replica: string) =>
+    `[ERR] ${replica} has restarted since it was chosen, and may have lost keys. Run the doctor again.`,
   siblingAhead: (other: string, replica: string) =>
     `[ERR] The replica ${other} may have writes that ${replica} lacks, and would drop them.`,
   forceAnyway:

@@ -258,6 +258,8 @@ export interface FailoverStep {
   readonly mode: 'plain' | 'force' | 'takeover'
   /** The other modes are refused if the primary serves clients when their turn comes. */
   readonly onlyIfDown?: boolean | undefined
+  /** The `run_id` of each replica that `fix` has compared. Its choice, and the loss that the user accepted, hold only for those. */
+  readonly ratedRunIds?: readonly string[] | undefined
   readonly primaryId: string
 }
 

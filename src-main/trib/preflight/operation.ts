@@ -63,8 +63,7 @@ export async function preflightOperation(
   if (past === undefined && first?.do === 'failover' && first.onlyIfDown) {
     const node = await context.nodes.get(first.nodeId)
     await refuseServingPrimary(node, context.access)
-    // `fix` chooses the replica itself, and asks before it promotes an empty one.
-    if (plan.kind === 'failover') await refuseWorseCopy({ node, ...(await node.view()) }, members)
+    await refuseWorseCopy(node, context.access, first)
   }
   await refuseEndangeredCopies(left, members, past === undefined)
   refuseChangedSlots(

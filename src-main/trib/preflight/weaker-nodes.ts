@@ -73,6 +73,8 @@ export async function differenceFrom(other: TribNode, node: TribNode): Promise<M
   const [own, theirs] = await Promise.all([settingsOf(node, compared), settingsOf(other, compared)])
   const names = compared.filter((name) => own.has(name) && theirs.has(name) && own.get(name) !== theirs.get(name))
   if (names.length > 0) return preflightMessages.settingsDiffer(node.name, other.name, names.join(', '))
+  const command = await unsharedCommand(node, other, await comparableCommands(node, other))
+  if (command) return preflightMessages.clientCommandDiffers(node.name, other.name, command)
   return (await differentUsers(other, [node]))[0]
 }
 
@@ -92,15 +94,28 @@ async function skipsWritesAtStart(node: TribNode): Promise<boolean> {
   return wouldSkipWrites({ info: await infoOf(node, 'server'), users: await usersOf(node) })
 }
 
-/** COMMAND lists a renamed command by its old name, for which COMMAND INFO has nothing. Writes are replicated by the new one. */
+/** A renamed write is replicated by its new name. */
 async function missingWrite(node: TribNode, primary: TribNode): Promise<Message | undefined> {
-  const names = [...ALSO_REPLICATED, ...(await writeCommands(primary))]
-  const [own, theirs] = await Promise.all([lackingCommands(node, names), lackingCommands(primary, names)])
-  const name = names.find((one) => own.includes(one) !== theirs.includes(one))
-  return name && preflightMessages.commandDiffers(node.name, primary.name, keyText(asciiUpper(name)))
+  const table = await commandsAt(primary)
+  const writes = table.names().filter((name) => table.flagsOf([name]).has('write'))
+  const command = await unsharedCommand(node, primary, [...ALSO_REPLICATED, ...writes])
+  return command && preflightMessages.commandDiffers(node.name, primary.name, command)
 }
 
-async function writeCommands(node: TribNode): Promise<string[]> {
-  const table = CommandTable.fromReply(await node.send(['COMMAND']))
-  return table.names().filter((name) => table.flagsOf([name]).has('write'))
+/** COMMAND lists a renamed command by its old name, for which COMMAND INFO has nothing. */
+async function unsharedCommand(node: TribNode, other: TribNode, names: readonly string[]): Promise<string | undefined> {
+  const [own, theirs] = await Promise.all([lackingCommands(node, names), lackingCommands(other, names)])
+  const name = names.find((one) => own.includes(one) !== theirs.includes(one))
+  return name && keyText(asciiUpper(name))
+}
+
+/** COMMAND does not list a disabled command. That a node has more than the other is expected only of another build. */
+async function comparableCommands(node: TribNode, other: TribNode): Promise<string[]> {
+  const [own, theirs] = await Promise.all([infoOf(node, 'server'), infoOf(other, 'server')])
+  const isSameBuild = own.get('redis_build_id') === theirs.get('redis_build_id')
+  return (await Promise.all((isSameBuild ? [other, node] : [other]).map(commandsAt))).flatMap((table) => table.names())
+}
+
+async function commandsAt(node: TribNode): Promise<CommandTable> {
+  return CommandTable.fromReply(await node.send(['COMMAND']))
 }

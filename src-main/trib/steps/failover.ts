@@ -4,6 +4,7 @@ import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { viewsOf } from '../operation/settle.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { FailoverStep } from '../plan/step.ts'
+import { refuseWorseCopy } from '../preflight/better-copies.ts'
 import { refuseUnfitReplica } from '../preflight/replica-sync.ts'
 import { lateFieldsWarning } from '../preflight/replication-faults.ts'
 import { refuseServingPrimary } from '../preflight/serving-primary.ts'
@@ -23,7 +24,7 @@ const AGAIN_MS = 6000
 const RECONNECT_MS = 2000
 
 type Mode = FailoverStep['mode']
-type Manner = Pick<FailoverStep, 'mode' | 'onlyIfDown'>
+type Manner = Pick<FailoverStep, 'mode' | 'onlyIfDown' | 'ratedRunIds'>
 
 /** Sends CLUSTER FAILOVER to a replica, and waits until it is a primary whose epoch wins its slots. */
 export const failover: StepSpec<FailoverStep> = {
@@ -99,7 +100,8 @@ async function lackOfEpoch(
   return stepMessages.stillHasSlots(nodes.nameOf(rival.nodeId), node.name)
 }
 
-async function askToTakeOver(node: TribNode, { mode, onlyIfDown }: Manner, context: StepContext): Promise<void> {
+async function askToTakeOver(node: TribNode, manner: Manner, context: StepContext): Promise<void> {
+  const { mode, onlyIfDown } = manner
   const { primaryId } = (await node.view()).myself
   if (primaryId === undefined) return
   const [primary] = await Promise.allSettled([context.nodes.get(primaryId)])
@@ -109,7 +111,10 @@ async function askToTakeOver(node: TribNode, { mode, onlyIfDown }: Manner, conte
   // Keys of foreign slots can only be moved to their owners while the primary answers, so the other modes don't check.
   if (mode === 'plain') await refuseLosingStrays(node)
   await refuseLosingRivals(node, await context.nodes.othersThan(node))
-  if (onlyIfDown && mode !== 'plain') await refuseServingPrimary(node, context.access)
+  if (onlyIfDown && mode !== 'plain') {
+    await refuseWorseCopy(node, context.access, manner)
+    await refuseServingPrimary(node, context.access)
+  }
   await sendFailover(node, mode, context)
 }
 

@@ -37,7 +37,7 @@ export function failOver(request: FailoverRequest): Promise<ChangeOutcome> {
       signal: request.signal,
       ...(request.settings && { settings: request.settings }),
     })
-    if (onlyIfDown) await refuseWorseCopy(chosen, view.loaded)
+    if (onlyIfDown) await refuseWorseCopy(node, request)
     request.onEvent({ kind: 'step', text: `Failing over to ${node.name}` })
     const outcome = await carryOut(
       view,

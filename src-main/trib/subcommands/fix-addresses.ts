@@ -11,7 +11,7 @@ import { barWarning, endRejoin, openRejoins } from '../operation/open-rejoins.ts
 import { refuseLoading } from '../preflight/rejoin-copies.ts'
 import { refuseDuplicateIds, refuseUnfitFollowers } from '../preflight/rejoin-members.ts'
 import { refuseLossyRejoin, syncsWithData, type Risk } from '../preflight/rejoin.ts'
-import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
+import { LONG_SYNC_MS, refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import { fullNodeWarning } from '../preflight/room.ts'
 import { backlogOverLimit } from '../preflight/successor.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -142,12 +142,13 @@ function refuseUnjoinable(members: readonly FoundNode[], changes: readonly Addre
   if (lines.length > 0) throw new TribRefusal('NOT_REPAIRED', [...lines, repairMessages.correctAnnouncement])
 }
 
-/** A restart also loses settings that were made at run time, such as `masterauth`. */
+/** A restart also loses settings that were made at run time, such as `masterauth`. And a sync that has begun can still fail. */
 async function unlinkedReplicas(members: readonly FoundNode[], { onEvent, signal }: RejoinRequest): Promise<Message[]> {
   const failures = members.map(async (member) => {
     const primary = primaryAmong(members, { ...member, ...(await member.node.view()) })
     try {
-      if (primary) await refuseUnsyncedReplica(member.node, primary.node, { onEvent, signal, acceptsSyncing: true })
+      if (primary)
+        await refuseUnsyncedReplica(member.node, primary.node, { onEvent, signal, syncTimeoutMs: LONG_SYNC_MS })
       return []
     } catch (error) {
       if (!(error instanceof TribRefusal) || error.code !== 'NOT_SYNCED') throw error

@@ -53,6 +53,7 @@ interface Successor extends LoadedNode {
   readonly isForeign: boolean
   /** It had lost its link before its primary failed. */
   readonly isStale: boolean
+  readonly ratedRunIds: readonly string[]
 }
 
 /** A primary that was getting its first slot has keys, too. No election replaces it, so it counts only if the user says that it is gone. */
@@ -77,6 +78,9 @@ async function bestSuccessor(
 ): Promise<Successor> {
   const { withUnreachable } = request
   const witnesses = view.loaded.map(({ node }) => node)
+  const ratedRunIds = await Promise.all(
+    replicas.map(async ({ node }) => (await infoOf(node, 'server')).get('run_id') ?? ''),
+  )
   const all = await Promise.all(
     replicas.map(async (replica) => {
       const { offset = 0, historyId } = replicationFactsIn(await infoOf(replica.node, 'replication')) ?? {}
@@ -109,7 +113,7 @@ async function bestSuccessor(
     .reduce((one, other) => (other.offset > one.offset && !other.hasNeverSynced ? other : one))
   const missedS = Math.min(best.missedS, latest.missedS)
   if ((!best.hasNeverSynced && missedS === 0) || withUnreachable === true)
-    return { ...best, isStale: missedS > 0 || foreign !== undefined }
+    return { ...best, ratedRunIds, isStale: missedS > 0 || foreign !== undefined }
   if (missedS > 0) {
     const gap = missedS === Infinity ? repairMessages.neverLinked : repairMessages.linkLostEarlier(missedS)
     throw new TribRefusal('NOT_REPAIRED', [repairMessages.replicaStale(dead.nodeId, best.node.name, gap)])
@@ -156,7 +160,7 @@ async function promote(
   successor: Successor,
   request: ChangeRequest,
 ): Promise<boolean> {
-  const { node, myself, hasNeverSynced, isForeign } = successor
+  const { node, myself, hasNeverSynced, isForeign, ratedRunIds } = successor
   const { voters, lost } = primariesIn(view)
   // A node that has forgotten the primary does not vote for its replica.
   const isKnown = view.loaded.every(({ lines }) => lines.some(({ nodeId }) => nodeId === dead.nodeId))
@@ -174,7 +178,10 @@ async function promote(
     return false
   await carryOut(
     view,
-    { kind: 'fix', steps: [{ do: 'failover', nodeId: myself.nodeId, mode, primaryId: dead.nodeId, onlyIfDown: true }] },
+    {
+      kind: 'fix',
+      steps: [{ do: 'failover', nodeId: myself.nodeId, mode, primaryId: dead.nodeId, onlyIfDown: true, ratedRunIds }],
+    },
     request,
   )
   return true

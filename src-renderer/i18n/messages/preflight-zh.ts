@@ -121,6 +121,8 @@ export const preflightZh: Translations['preflight'] = {
   aofWouldSkip: (node) => `${node} 的 default 用户权限不足，加载 AOF 文件时会跳过事务和脚本中的写入。`,
   commandDiffers: (node, primary, command) =>
     `${node} 和 ${primary} 中只有一个认识名为 ${command} 的命令，而副本会跳过不认识的写入。请比较它们的版本和 rename-command 配置。`,
+  clientCommandDiffers: (node, other, command) =>
+    `客户端只能在 ${node} 和 ${other} 中的一个上运行 ${command}。请比较它们的版本和 rename-command 配置。`,
   chooseMovesYourself: '      请先纠正该问题。如果接受这一风险，请用 trib replicate 和 trib failover 自行调整。',
   migrationRunning: (target) => `槽正在原子迁移到 ${target}，故障转移会中止该迁移。请先等它完成。`,
   notCompared: (node, command) => `${node} 拒绝执行 ${command}，因此无法确认变更后数据是否同样安全。`,

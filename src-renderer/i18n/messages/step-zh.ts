@@ -36,6 +36,7 @@ export const stepZh: Translations['step'] = {
     `从 ${primary} 故障转移到 ${node}${isPlain ? '' : mode === 'force' ? '（强制）' : '（直接接管）'}`,
   restart: (node) => `重启 ${node}`,
   hasNoCopy: (replica) => `${replica} 没有其主节点的任何键，主节点恢复后会丢弃这些键。`,
+  restartedSinceChoice: (replica) => `${replica} 在被选中之后重启过，可能丢失了键。请再次运行诊断。`,
   siblingAhead: (other, replica) => `副本 ${other} 可能有 ${replica} 缺少的写入，并会丢弃它们。`,
   forceAnyway: '请再次运行诊断。如要放弃它们，请先备份该分片，再用不带 --only-if-down 的 trib failover 强制故障转移。',
   orStopIt: '或者在其他节点重新加入之前停止它',

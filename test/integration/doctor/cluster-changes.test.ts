@@ -2,12 +2,15 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import type { Finding } from '../../../src-main/doctor/finding.ts'
+import { carryOutSaved } from '../../../src-main/trib/change/change.ts'
+import { fix } from '../../../src-main/trib/subcommands/fix.ts'
 import { applyRemedy, diagnoseLive } from '../../tools/support/doctor.ts'
 import { run, slotscope } from '../../tools/support/program.ts'
 import { startNodes, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { cliProgram } from '../../tools/support/server-kinds.ts'
 import { IS_FULL } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
+import { temporaryFolder } from '../../unit/trib/command-line/paper-trib.ts'
 import {
   at,
   describeKinds,
@@ -154,6 +157,33 @@ describeKinds((kind) => {
     await restart(replica)
     const { stdout, stderr } = await trib('--yes', '--plan', plan)
     expect(stdout + stderr).toContain("has none of its primary's keys")
+  })
+
+  it.each([
+    ['the chosen replica restarts', [4], 3, 'has restarted since'],
+    ['a better replica returns', [4], 4, 'may have'],
+    ['a replica returns for slots that it would cover', [3, 4], 4, 'may have'],
+  ])('stops a planned fix if %s', async (_, lost, returning, refusal) => {
+    const { nodes, restart } = await startCluster(kind, { replicaCount: 2 })
+    const [a, b, , chosen, sibling] = nodes
+    await sibling.call('cluster', 'replicate', await idOf(a))
+    await chosen.call('save')
+    await chosen.crash()
+    await a.call('set', '{b}0', 'new')
+    await sibling.call('readonly')
+    await expect.poll(() => sibling.call('get', '{b}0')).toBe('new')
+    await sibling.call('save')
+    await Promise.all([sibling.crash(), a.crash()])
+    const running = lost.includes(3) ? undefined : await restart(chosen)
+    await expect.poll(async () => (await b.text('cluster', 'nodes')).match(/,fail /g)?.length).toBe(lost.length + 1)
+    const seed = { host: '127.0.0.1', port: b.port }
+    const request = { seed, journalFolder: temporaryFolder(), onEvent: () => undefined, withUnreachable: true }
+    const plans = []
+    await fix({ ...request, isDryRun: true, savePlan: (plan) => plans.push(plan) })
+    if (returning === 3) await running.crash()
+    await restart(nodes[returning])
+    await expect(carryOutSaved(plans[0], request)).rejects.toThrow(refusal)
+    expect(await b.text('cluster', 'nodes')).toMatch(/master,fail .* 0-\d+/)
   })
 
   it.runIf(IS_FULL)('gives an uncovered slot back to the primary that has its keys', async () => {

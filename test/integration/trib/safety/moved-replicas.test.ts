@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { english } from '../../../../src-main/shared/message.ts'
 import { makeChange, resumeOperation, rollBackOperation, type TribEvent } from '../../../../src-main/trib/api.ts'
-import { weaknessesOf } from '../../../../src-main/trib/preflight/weaker-nodes.ts'
+import { differenceFrom, weaknessesOf } from '../../../../src-main/trib/preflight/weaker-nodes.ts'
 import { connectAll } from '../../../../src-main/trib/trib-node.ts'
 import { diagnoseLive } from '../../../tools/support/doctor.ts'
 import { freePorts } from '../../../tools/support/free-ports.ts'
@@ -167,6 +167,21 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       await expect(resumeOperation(operationId, request)).rejects.toThrow('may be the only copies')
     })
 
+    it.each(['EVAL', 'KEYS'])('is told apart from a node that has disabled %s', async (command) => {
+      const ports = await freePorts(2)
+      for (const [at, args] of [[], ['--rename-command', command, '']].entries()) {
+        const server = await startNode(kind, ports[at], args)
+        onTestFinished(() => server.stop('SIGKILL'))
+      }
+      const nodes = await connectAll(
+        ports.map((port) => ({ host: '127.0.0.1', port })),
+        {},
+      )
+      onTestFinished(() => nodes.forEach((node) => node.close()))
+      expect(english(await differenceFrom(...nodes))).toContain(command)
+      expect(english(await differenceFrom(...nodes.toReversed()))).toContain(command)
+    })
+
     it('is told apart from a node that has renamed a write', async () => {
       const ports = await freePorts(2)
       for (const [at, args] of [[], ['--rename-command', 'HSET', 'other']].entries()) {
@@ -258,8 +273,9 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
     it('is the last to move if it is turned away, and cannot be elected until it has synced', async () => {
       const { nodes, replicas, request, warnings } = await unspread(kind)
       const before = await primaryPorts(replicas)
-      const confirm = () => atAll(nodes, 'acl setuser repl resetpass >new').then(() => true)
-      const refusal = await makeChange({ kind: 'spread' }, { ...request, confirm }).catch((error) => error)
+      // Without a question, this comes after the last check of the logins.
+      const savePlan = () => void atAll(nodes, 'acl setuser repl resetpass >new')
+      const refusal = await makeChange({ kind: 'spread' }, { ...request, savePlan }).catch((error) => error)
       expect(refusal).toMatchObject({ code: 'NOT_SYNCED' })
       const after = await primaryPorts(replicas)
       const moved = replicas.filter((_, at) => after[at] !== before[at]).map(({ address }) => address)
