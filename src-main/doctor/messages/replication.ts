@@ -172,7 +172,7 @@ export const replicationRuleMessages = defineMessages('replicationRule', {
   loginsChange: 'After a failover, clients may fail with WRONGPASS or NOPERM, or have rights that they should not.',
   usersNotReplicated: 'Users and passwords are not replicated. Probably a change reached only some nodes.',
   primaryIsOpen: (users: string) =>
-    `Check whether the primary is open by mistake. No command copies these users, since that would enable them, drop a password, or give rights to clients that are logged in: ${users}. To change one by hand, first turn it off and end its connections with CLIENT KILL USER.`,
+    `Check whether the primary or the replica is open by mistake. No command copies these users, since that would enable them, drop a password, or give rights to clients that are logged in: ${users}. To change one by hand, first turn it off and end its connections with CLIENT KILL USER.`,
   usersAcrossVersions:
     'Different versions can list the same user differently, and a copied line can change its rights. Between such nodes, compare and apply the users’ original definitions, and not ACL LIST.',
   mayLackCommands: (nodes: string) => `${nodes} may not know all commands of the primary.`,

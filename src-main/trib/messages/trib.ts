@@ -191,6 +191,7 @@ export const tribMessages = defineMessages('trib', {
     'No plan removes all risks with these nodes. That takes at least three primaries on three hosts (or zones), each with a replica elsewhere.',
   maybeNotSafest: 'The search reached its limit. Another plan may remove more risks.',
   maybeNotShortest: 'The search reached its limit, so this plan is not proven to be the shortest.',
+  takesLastReplica: (primary: string) => `This leaves ${primary} without a running replica.`,
   layoutChanged: '[ERR] Roles have changed since the plan was made. Run trib spread again.',
   survivesAnyOne: (hostCount: number, zoneCount: number) =>
     `A majority of the primaries and a node of every shard are left if any one of the ${hostCount} hosts${zoneCount === 0 ? '' : ` or ${zoneCount} zones`} fails.`,

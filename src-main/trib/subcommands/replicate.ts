@@ -1,4 +1,5 @@
 import { carryOut, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change/change.ts'
+import { replicasOf } from '../cluster-view.ts'
 import { tribMessages } from '../messages/trib.ts'
 import { chooseNode } from '../node-choice.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -19,6 +20,9 @@ export function replicateNode(request: ReplicateRequest): Promise<ChangeOutcome>
     if (replica.myself.slotRanges.length > 0)
       throw new TribRefusal('NODE_HAS_SLOTS', [tribMessages.servesSlots(replica.node.name)])
     request.onEvent({ kind: 'step', text: `${replica.node.name} as replica of ${primary.node.name}` })
+    const former = view.loaded.find(({ myself }) => myself.nodeId === replica.myself.primaryId)
+    if (former?.myself.slotRanges.length && former !== primary && replicasOf(former.node, view.loaded).length === 1)
+      request.onEvent({ kind: 'warning', text: tribMessages.takesLastReplica(former.node.name) })
     const step = {
       do: 'replicate',
       nodeId: replica.myself.nodeId,

@@ -145,7 +145,7 @@ export const replicationRuleZh: Translations['replicationRule'] = {
   loginsChange: '故障转移后，客户端可能遇到 WRONGPASS 或 NOPERM，或获得不该有的权限。',
   usersNotReplicated: '用户和密码不会被复制。某次修改可能只应用到了部分节点。',
   primaryIsOpen: (users) =>
-    `请检查主节点是否被误开放。不提供复制以下用户的命令，因为那样会启用它们、去掉密码，或给已登录的客户端增加权限：${users}。如需手动修改，请先禁用该用户，并用 CLIENT KILL USER 断开其连接。`,
+    `请检查主节点或副本是否被误开放。不提供复制以下用户的命令，因为那样会启用它们、去掉密码，或给已登录的客户端增加权限：${users}。如需手动修改，请先禁用该用户，并用 CLIENT KILL USER 断开其连接。`,
   usersAcrossVersions:
     '不同版本列出同一用户的方式可能不同，照抄会改变其权限。在这类节点之间，请比较并应用用户的原始定义，而不是 ACL LIST 的输出。',
   mayLackCommands: (nodes) => `${nodes} 可能不认识主节点的部分命令。`,

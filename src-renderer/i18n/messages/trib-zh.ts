@@ -127,6 +127,7 @@ export const tribZh: Translations['trib'] = {
     '仅凭这些节点，任何计划都无法消除全部风险。至少需要位于三台主机（或三个可用区）的三个主节点，且各自在别处有副本。',
   maybeNotSafest: '搜索已达到上限。其他计划也许能消除更多风险。',
   maybeNotShortest: '搜索已达到上限，无法证明此计划的步骤最少。',
+  takesLastReplica: (primary) => `此后 ${primary} 将没有运行中的副本。`,
   layoutChanged: '制定计划之后节点角色发生了变化。请重新运行 trib spread。',
   survivesAnyOne: (hostCount, zoneCount) =>
     `${hostCount} 台主机${zoneCount === 0 ? '' : `或 ${zoneCount} 个可用区`}中的任何一个发生故障后，仍有多数主节点，且每个分片都有节点。`,

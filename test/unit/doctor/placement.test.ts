@@ -131,6 +131,7 @@ describe('what if a host fails', () => {
     ['aab', 1, {}, 'total', 1],
     ['abc', 2, { 'slave-priority': 0 }, 'total', 0],
     ['abc', 2, { ip: 'a' }, 'total', 1],
+    ['abc', 2, { flags: 'slave,disconnected' }, 'total', 0],
   ])('with sentinels on %s, quorum %i and the replica %j', (hosts, quorum, replica, outage, findingCount) => {
     expect(failure(watched(hosts, quorum, replica))!.outage).toBe(outage)
     expect(found(watched(hosts, quorum, replica))).toHaveLength(findingCount)

@@ -259,6 +259,13 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       expect(await problems(`spread --yes ${address}`)).toContain('refuses the CLUSTER SAVECONFIG')
     })
 
+    it('is said to be the last of its shard', async () => {
+      const { nodes, request, warnings } = await unspread(kind)
+      const change = { kind: 'replicate', nodeId: await idOf(nodes[1]), primaryId: await idOf(nodes[2]) } as const
+      await makeChange(change, { ...request, isDryRun: true })
+      expect(warnings).toContain(`This leaves ${nodes[0].address} without a running replica.`)
+    })
+
     it('stays if it cannot save', async () => {
       const { nodes, address } = await unspread(kind)
       const setting = async (name: string) => ((await nodes[1].call('config', 'get', name)) as string[])[1]

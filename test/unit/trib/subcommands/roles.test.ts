@@ -66,7 +66,11 @@ describe('trib replicate', () => {
   it('gives a replica another primary', async () => {
     expect(await trib(cluster, `replicate ${SEED} ${replica.nodeId} ${second.nodeId}`)).toMatchObject({
       exitCode: 0,
-      lines: ['>>> 127.0.0.1:7004 as replica of 127.0.0.1:7002', expect.stringContaining('refuses ACL LIST')],
+      lines: [
+        '>>> 127.0.0.1:7004 as replica of 127.0.0.1:7002',
+        '[WARNING] This leaves 127.0.0.1:7001 without a running replica.',
+        expect.stringContaining('refuses ACL LIST'),
+      ],
     })
     expect(replica.primaryId).toBe(second.nodeId)
   })
