@@ -37,7 +37,7 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
   repairBus:
     'If this lasts, check that the nodes reach each other in both directions on the bus port, which follows the @ in CLUSTER NODES.',
   restartOnlyWithData:
-    'Start a stopped primary again if its files are current: an append-only file, or a snapshot from its shutdown or from after its replicas lost their links. Otherwise keep it stopped until a replica has taken over: it would come back empty or with old data, and its replicas would copy that. Either way, first copy its files and a fresh snapshot of a replica elsewhere. On Redis, an append-only file does not count as current if fields of your hashes expire: loading it can lose them.',
+    'Copy a stopped primary’s files and a fresh snapshot of a replica elsewhere. Unless those files pass the following check, keep it stopped until a replica has taken over: it would come back empty or with old data, and its replicas would copy that. On Redis, no append-only file passes if fields of your hashes expire.',
   secureReplicas: (replicas: string) =>
     `${replicas} may have later data than the primary’s files, and will copy the primary once it runs. Unless those files are current, bring that replica back first and run the doctor again. Either way, copy its files elsewhere.`,
   startPrimary: (node: string) =>

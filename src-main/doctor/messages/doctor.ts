@@ -86,6 +86,10 @@ export const doctorMessages = defineMessages('doctor', {
     'A node that cannot write its nodes.conf exits at any change of the cluster, so CLUSTER SAVECONFIG must answer OK at each first.',
   mayExit: (nodes: string) =>
     `The next steps can make every node write its nodes.conf, and one that cannot exits with all its unsaved keys. ${nodes} failed to save. Go on only once CLUSTER SAVECONFIG answers OK there.`,
+  checkFiles:
+    'Before you start a primary that has replicas, check that its files are current: even an append-only file can lack writes, as after a full disk or a power loss, or lose some as it loads. Load a copy of them in a container without a network, with the same version and users but without cluster mode, and compare keys and values with the replicas’. Start the primary if it lacks none of their writes. If each side has writes that the other lacks, merge them from the backup.',
+  revokeAtReplicaFirst: (nodes: string, users: string) =>
+    `At ${nodes}, these users have a login that the primary refuses: ${users}. Whoever has it could read the new data and masterauth once the link works. If it was revoked, first give the user the primary’s passwords there, or turn it off, and end its connections with CLIENT KILL USER.`,
   copyBeforeStart:
     'When a server comes back, replicas copy their primary, even if it is empty or has older data, so finish the backup first.',
   allowStale: (nodes: string) =>

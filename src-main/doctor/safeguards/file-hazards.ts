@@ -1,6 +1,7 @@
 import { joinMessages, type Message } from '../../shared/message.ts'
 import type { Deployment } from '../deployment.ts'
 import type { NodeCommand, Problem, RemedyStep } from '../finding.ts'
+import { clusterRuleMessages } from '../messages/cluster.ts'
 import { doctorMessages } from '../messages/doctor.ts'
 import { serverRuleMessages } from '../messages/server.ts'
 import type { Rule } from '../rule.ts'
@@ -57,8 +58,10 @@ export class FileHazards {
 
   /** The step without its harmful commands, and with the reason for that. */
   avoidedIn(step: RemedyStep, rule: Rule): RemedyStep {
-    if (step.startsServer && this.#maySkipWrites)
-      step = { ...step, text: joinMessages([doctorMessages.beforeAofLoad, serverRuleMessages.letAofLoad, step.text]) }
+    if (step.startsServer || step.text === clusterRuleMessages.restartOnlyWithData) {
+      const rights = this.#maySkipWrites ? [doctorMessages.beforeAofLoad, serverRuleMessages.letAofLoad] : []
+      step = { ...step, text: joinMessages([...rights, step.text, doctorMessages.checkFiles]) }
+    }
     return this.#hazards.filter((hazard) => hazard.rule !== rule).reduce(withoutHazard, step)
   }
 }

@@ -6,7 +6,9 @@ import type { RemedyStep } from '../finding.ts'
 import type { Member } from '../member.ts'
 import { doctorMessages } from '../messages/doctor.ts'
 import { linkState, toldBy } from '../rules/replication/helpers/links.ts'
-import { nodeList } from '../rules/server/helpers/node-list.ts'
+import { passwordsOf, rulesOf, usersThatDiffer } from '../rules/replication/helpers/users.ts'
+import { nodeList, shortList } from '../rules/server/helpers/node-list.ts'
+import type { ServerSnapshot } from '../snapshot.ts'
 
 /** A repaired link gives a replica its primary's data and password, and so whoever can connect to that replica. */
 export function beforeLinkingOpenReplicas({ primary, replicas }: Shard): RemedyStep[] {
@@ -18,9 +20,24 @@ export function beforeLinkingOpenReplicas({ primary, replicas }: Shard): RemedyS
   // A remedy may also reverse their roles.
   const nodes = needsRepair ? [primary, ...replicas].filter(({ server }) => server?.users ?? server?.config) : []
   const exposed = moreOpen(nodes, nodes)
-  return exposed.length === 0
-    ? []
-    : [{ text: doctorMessages.closeReplicaFirst(nodeList(exposed)), needsDecision: true }]
+  if (exposed.length > 0) return [{ text: doctorMessages.closeReplicaFirst(nodeList(exposed)), needsDecision: true }]
+  const usersAt = (node: Member): string[] => revokedLogins(toldBy(node), toldBy(primary))
+  const outdated = nodes.filter((node) => usersAt(node).length > 0)
+  if (outdated.length === 0) return []
+  const users = shortList([...new Set(outdated.flatMap(usersAt))])
+  return [{ text: doctorMessages.revokeAtReplicaFirst(nodeList(outdated), users), needsDecision: true }]
+}
+
+/** The users with a password at the replica that the primary refuses. */
+function revokedLogins(replica: ServerSnapshot, primary: ServerSnapshot): string[] {
+  return usersThatDiffer(primary, replica).filter((user) => {
+    if (!replica.users || !primary.users) return true
+    if (!rulesOf(replica, user).includes('on')) return false
+    const rules = rulesOf(primary, user)
+    const accepts = (password: string): boolean =>
+      rules.includes('nopass') || passwordsOf(primary, user).includes(password)
+    return passwordsOf(replica, user).some((password) => !rules.includes('on') || !accepts(password))
+  })
 }
 
 /** The same for a node that a plan adds. */

@@ -42,6 +42,7 @@ const SHARD_SETTINGS = [
   'proto-max-bulk-len',
   'client-query-buffer-limit',
   'replica-ignore-maxmemory',
+  'import-mode',
   'notify-keyspace-events',
   'protected-mode',
   'tls-auth-clients',

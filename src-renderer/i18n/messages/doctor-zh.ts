@@ -79,6 +79,10 @@ export const doctorZh: Translations['doctor'] = {
     '写不了 nodes.conf 的节点会在集群发生任何变更时退出，因此请先确认每个节点对 CLUSTER SAVECONFIG 都返回 OK。',
   mayExit: (nodes) =>
     `后续步骤可能让每个节点写入 nodes.conf，写不了的节点会退出并丢失所有未保存的键。${nodes} 曾保存失败。请等 CLUSTER SAVECONFIG 在这些节点上返回 OK 之后再继续。`,
+  checkFiles:
+    '启动有副本的主节点之前，请检查它的文件是否最新：即使 AOF 文件也可能缺少写入（例如磁盘已满或断电之后），或在加载时丢失一些。请在没有网络的容器中，用相同的版本和用户、关闭集群模式加载这些文件的拷贝，并与副本比较键和值。如果它不缺少副本的任何写入，就启动主节点。如果双方各有对方缺少的写入，请从备份中合并。',
+  revokeAtReplicaFirst: (nodes, users) =>
+    `在 ${nodes} 上，以下用户可以用主节点拒绝的凭据登录：${users}。连接恢复后，持有该凭据的人可以读取新数据和 masterauth。如果该凭据已被撤销，请先在那里为用户设置与主节点相同的密码或禁用该用户，并用 CLIENT KILL USER 断开其连接。`,
   copyBeforeStart: '服务器恢复后，副本会复制其主节点，即使主节点为空或数据更旧，因此请先完成备份。',
   allowStale: (nodes) =>
     `${nodes} 在没有复制连接时会拒绝 BGSAVE 和 DBSIZE。请允许这些命令，这也会让客户端读到它的旧数据。最后请把该设置改回 no。`,

@@ -53,3 +53,24 @@ it.each([
   const [wide, narrow] = users.map((each) => ({ users: fields(each) }))
   expect([isMoreOpen(wide, narrow), isMoreOpen(narrow, wide), isMoreOpen(wide, wide)]).toEqual([true, false, false])
 })
+
+it.each([
+  ['on', '<secret-2>', true],
+  ['off', '<secret-1>', true],
+  ['on', '<secret-1> <secret-2>', false],
+])(
+  'holds the repair of a link for a revoked login, if the primary’s user is %s with %s: %s',
+  (state, passwords, isHeld) => {
+    const withUser = (node, rule, app) => ({
+      ...node,
+      users: fields({ app: `${rule} ~* +@all` }),
+      passwords: fields({ app }),
+    })
+    const servers = [
+      withUser(server('a:1', { info: { role: 'master' } }), state, passwords),
+      withUser(server('b:1', { info: REPLICA }), 'on', '<secret-1>'),
+    ]
+    const texts = findingsOf(snapshot(servers)).flatMap(({ remedy }) => remedy.map(({ text }) => english(text)))
+    expect(texts.join().includes('a login that the primary refuses: app')).toBe(isHeld)
+  },
+)

@@ -83,6 +83,7 @@ it('keeps sentinels from preferring an empty replica, before any other step', ()
   expect(remedy.flatMap(({ shell }) => shell)).toEqual([
     'slotscope cli -h e -p 1 CONFIG SET replica-priority 0',
     'slotscope cli -h r -p 1 BGSAVE SCHEDULE',
+    '# slotscope cli -h s -p 1 SENTINEL FAILOVER m',
   ])
 })
 

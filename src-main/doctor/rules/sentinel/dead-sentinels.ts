@@ -9,6 +9,7 @@ import { quoteSome } from '../cluster/helpers/evidence.ts'
 import { shortList } from '../server/helpers/node-list.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
 import { commandAt } from '../server/helpers/steps.ts'
+import { forcedFailover } from './helpers/forced-failover.ts'
 import { blocksFailover, type Group, groupsOf, type GroupView, votesOf } from './helpers/groups.ts'
 import { openOutages, writersOf } from './helpers/logged.ts'
 import { getsErrors, isDown, isLinked, quoteRow } from './helpers/rows.ts'
@@ -131,10 +132,6 @@ function fromCounts(group: Group): Problem[] {
 
 function quoteCount(view: GroupView): string {
   return quoteRow(view, view.primary, 'num-other-sentinels', 'quorum')
-}
-
-function forcedFailover(name: string, node: string): RemedyStep {
-  return { text: sentinelRuleMessages.forceFailover, commands: [{ node, args: ['SENTINEL', 'FAILOVER', name] }] }
 }
 
 /** Only where the primary is known to be up: commands get pasted in one go, and a reset would also abort a failover. */

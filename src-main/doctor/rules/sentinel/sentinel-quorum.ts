@@ -6,6 +6,7 @@ import type { Rule } from '../../rule.ts'
 import { quoteSome } from '../cluster/helpers/evidence.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
 import { commandAt } from '../server/helpers/steps.ts'
+import { forcedFailover } from './helpers/forced-failover.ts'
 import { blocksFailover, type Group, groupsOf, votesOf } from './helpers/groups.ts'
 import { quoteRow } from './helpers/rows.ts'
 
@@ -32,6 +33,9 @@ function problemsOf({ name, views: all, isPrimaryDown, dataNodes }: Group): Prob
     text: sentinelRuleMessages.lowerQuorum(majority),
     commands: commandAt(views, 'SENTINEL', 'SET', name, 'quorum', String(majority)),
   }
+  // New sentinels learn of replicas and of each other through the primary.
+  const guide = views.find(({ replicas }) => replicas.length > 0)
+  const ifDown = isPrimaryDown && guide ? [forcedFailover(name, guide.address)] : []
   return [
     {
       ...blocksFailover(isPrimaryDown && isOutOfReach && views.length === all.length, dataNodes),
@@ -43,7 +47,7 @@ function problemsOf({ name, views: all, isPrimaryDown, dataNodes }: Group): Prob
       cause: sentinelRuleMessages.quorumCause,
       evidence: quoteSome(views, (view) => quoteRow(view, view.primary, 'num-other-sentinels', 'quorum')),
       // Sentinels that do not know each other would each fail over alone with a quorum of 1.
-      remedy: [knownCount === 1 ? { text: sentinelRuleMessages.addSentinels } : lower],
+      remedy: knownCount === 1 ? [...ifDown, { text: sentinelRuleMessages.addSentinels }] : [lower],
     },
   ]
 }

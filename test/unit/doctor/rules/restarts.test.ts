@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
 import { clusterRuleMessages } from '../../../../src-main/doctor/messages/cluster.ts'
+import { doctorMessages } from '../../../../src-main/doctor/messages/doctor.ts'
 import { readInputs } from '../../../../src-main/doctor/text/read-inputs.ts'
+import { english } from '../../../../src-main/shared/message.ts'
 import { fields, findingsOf, server, snapshot } from '../../../tools/support/snapshots.ts'
 
 const START = 'oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo'
@@ -36,7 +38,38 @@ it('warns against an empty restart of a primary that the sentinels cannot replac
   const finding = findingsOf(snapshot([server('s:1', { groups: [group] })])).find(
     ({ rule }) => rule === 'dead-sentinels',
   )
-  expect(finding?.remedy[4].text).toBe(clusterRuleMessages.restartOnlyWithData)
+  expect(english(finding?.remedy[4].text)).toBe(
+    [clusterRuleMessages.restartOnlyWithData, doctorMessages.checkFiles].map(english).join(' '),
+  )
   // Logs do not show what the replicas hold.
   expect(finding?.remedy.flatMap(({ shell }) => shell)).toContainEqual(expect.stringMatching(/^# .*SENTINEL FAILOVER/))
+})
+
+it('warns of the default user’s rights before the start of a primary that is down', () => {
+  const info = {
+    role: 'slave',
+    redis_version: '7.2.0',
+    master_host: 'p',
+    master_port: 1,
+    master_link_status: 'down',
+    db0: 'keys=1',
+  }
+  const group = {
+    primary: fields({
+      name: 'g',
+      ip: 'p',
+      port: 1,
+      quorum: 2,
+      'num-other-sentinels': 0,
+      flags: 'master,s_down,disconnected',
+    }),
+    replicas: [fields({ ip: 'r', port: 1, flags: 'slave' })],
+    sentinels: [],
+  }
+  const replica = { ...server('r:1', { info }), users: fields({ default: 'off -@all' }) }
+  const { remedy } = findingsOf(snapshot([server('s:1', { groups: [group] }), replica])).find(
+    ({ rule }) => rule === 'sentinel-quorum',
+  )
+  expect(remedy.map(({ text }) => english(text)).join()).toContain(english(doctorMessages.beforeAofLoad))
+  expect(remedy.flatMap(({ shell }) => shell)).toContain('# slotscope cli -h s -p 1 SENTINEL FAILOVER g')
 })
