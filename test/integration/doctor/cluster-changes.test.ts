@@ -107,6 +107,7 @@ describeKinds((kind) => {
     await a.crash()
     await untilInfo(replica, 'role:master')
     for (const node of [c, replica]) await expect.poll(() => node.text('cluster', 'info')).toContain('cluster_state:ok')
+    expect((await diagnoseLive([at(c)], QUICKLY))[0].rule).not.toBe('cluster-down')
     const { code, stdout } = await slotscope(['trib', 'fix', '--yes', at(b)], {
       env: { SLOTSCOPE_HOME: b.folder },
       timeoutMs: 90_000,

@@ -1,4 +1,5 @@
 import { rangesHave } from '../../../shared/slots.ts'
+import { ownLine } from '../../cluster-members.ts'
 import type { Problem } from '../../finding.ts'
 import type { Member } from '../../member.ts'
 import { clusterRuleMessages } from '../../messages/cluster.ts'
@@ -18,6 +19,7 @@ export const slotsOpen: Rule = {
   },
   kinds: ['cluster'],
   needs: ['CLUSTER NODES', 'CLIENT LIST'],
+  explains: ['cluster-down'],
   check: (deployment) => clustersOf(deployment).flatMap(inCluster),
 }
 
@@ -44,6 +46,7 @@ function inCluster(cluster: Cluster): Problem[] {
     {
       severity: harm ? 'error' : 'warning',
       nodes: addressesOf(open),
+      explainsNothing: !areOnlyImportersDown(cluster),
       summary: clusterRuleMessages.slotsOpen(value),
       impact: harm ?? clusterRuleMessages.openImpact,
       cause: open.every(({ server }) => server?.earlier?.view !== undefined)
@@ -54,6 +57,12 @@ function inCluster(cluster: Cluster): Problem[] {
       value,
     },
   ]
+}
+
+/** An importer ignores gossip about its slot, so it misses a failover of the source. */
+function areOnlyImportersDown({ servers }: Cluster): boolean {
+  const { ok = [], fail = [] } = Object.groupBy(servers, ({ clusterInfo }) => clusterInfo?.get('cluster_state') ?? '')
+  return ok.length > 0 && fail.every((server) => ownLine(server)?.importing.length)
 }
 
 function lacksImporter({ listings }: Member, { members }: Cluster): boolean {
