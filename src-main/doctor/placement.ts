@@ -240,7 +240,7 @@ function watchOf(primary: Member, { sentinels }: Deployment, locate: Locate): Wa
   return {
     sentinels: [
       placed(server.address, false),
-      ...group.sentinels.map((row) => placed(addressIn(row), row.get('flags')?.includes('s_down') === true)),
+      ...group.sentinels.map((row) => placed(addressIn(row), hasFlag(row, 's_down') || hasFlag(row, 'disconnected'))),
       // The count is pasted text, so it is bounded.
       ...Array.from({ length: Math.min(unlistedCount, 100) }, (_, index) => placed(`sentinel-${index + 1}`, false)),
     ],

@@ -80,7 +80,7 @@ export const doctorMessages = defineMessages('doctor', {
   stopSyncing: (node: string) =>
     `${node} keeps trying to sync, and drops its keys if that succeeds. So first give it a login that fails. A sync that has begun would go on: unless this node’s INFO shows loading:1, end it right afterwards with CLIENT KILL TYPE replica at its primary. Back this node up at once, and repair nothing while its primary’s INFO lists it.`,
   closeReplicaFirst: (nodes: string) =>
-    `Unlike elsewhere in the shard, no login is needed at ${nodes}, so anyone who can connect could read the data and masterauth there. First give it the same protection: a password or fewer rights for the default user, or client certificates on all ports. Then end its open connections with CLIENT KILL USER default. Do the same for any other user with nopass.`,
+    `Unlike elsewhere in the shard, no client certificate or no login is needed at ${nodes}, so more clients could read the data and masterauth there. First give it the same protection: a password or fewer rights for the default user, or client certificates on all ports. Then end its open connections with CLIENT KILL USER default. Do the same for any other user with nopass.`,
   makeRoomForBacklog: 'Raise its maxmemory before a replica connects, or it will evict keys or refuse writes.',
   checkNodesFiles:
     'A node that cannot write its nodes.conf exits at any change of the cluster, so CLUSTER SAVECONFIG must answer OK at each first.',
@@ -90,6 +90,8 @@ export const doctorMessages = defineMessages('doctor', {
     'Before you start a primary that has replicas, check that its files are current: even an append-only file can lack writes, as after a full disk or a power loss, or lose some as it loads. Load a copy of them in a container without a network, with the same version and users but without cluster mode, and compare keys and values with the replicas’. Start the primary if it lacks none of their writes. If each side has writes that the other lacks, merge them from the backup.',
   revokeAtReplicaFirst: (nodes: string, users: string) =>
     `At ${nodes}, these users have a login that the primary refuses: ${users}. Whoever has it could read the new data and masterauth once the link works. If it was revoked, first give the user the primary’s passwords there, or turn it off, and end its connections with CLIENT KILL USER.`,
+  startBarred: (primaries: string, isCluster: boolean) =>
+    `With ${primaries} down, any other node that you start, also a former primary, can be elected with old data, which discards all later writes. So start those only ${isCluster ? 'with cluster-replica-no-failover yes' : 'as replicas with replica-priority 0'}, keep that setting until they have synced, and run the doctor again.`,
   copyBeforeStart:
     'When a server comes back, replicas copy their primary, even if it is empty or has older data, so finish the backup first.',
   allowStale: (nodes: string) =>

@@ -1,11 +1,11 @@
 import { joinMessages } from '../../shared/message.ts'
 import { backlogOverLimit } from '../../trib/preflight/successor.ts'
-import type { DeploymentKind, Shard } from '../deployment.ts'
+import type { Deployment, DeploymentKind, Shard } from '../deployment.ts'
 import type { RemedyStep } from '../finding.ts'
 import type { Member } from '../member.ts'
 import { doctorMessages } from '../messages/doctor.ts'
 import { replicationRuleMessages } from '../messages/replication.ts'
-import { hasRestartedEmpty, hasWritesOf } from '../rules/cluster/helpers/members.ts'
+import { hasRestartedEmpty, hasSlots, hasWritesOf } from '../rules/cluster/helpers/members.ts'
 import { toldBy } from '../rules/replication/helpers/links.ts'
 import { neededMaxmemory } from '../rules/replication/replica-would-refuse-writes.ts'
 import { nodeList, shortList } from '../rules/server/helpers/node-list.ts'
@@ -88,4 +88,14 @@ export function afterDiskCheck(
   const text = doctorMessages.mayExit(nodeList(withDiskError))
   const rest = steps.slice(at).map((step) => (writesNodesFile(step) ? { ...step, mayStopNode: true } : step))
   return [...steps.slice(0, at), { text, needsDecision: true, isFallback: steps[at]!.isFallback }, ...rest]
+}
+
+/** A node that starts while a primary is down can be elected in its place, however old its files are. */
+export function barringStarted(step: RemedyStep, { kind, shards, members }: Deployment): RemedyStep {
+  if (!step.startsServer || kind === 'replication') return step
+  const lost = shards.flatMap(({ primary }) =>
+    primary.isDown && (kind !== 'cluster' || hasSlots(primary)) ? primary : [],
+  )
+  if (lost.length === 0 || ![...members.values()].some((one) => one.isDown && !lost.includes(one))) return step
+  return { ...step, text: joinMessages([doctorMessages.startBarred(nodeList(lost), kind === 'cluster'), step.text]) }
 }

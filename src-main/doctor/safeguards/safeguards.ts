@@ -28,6 +28,7 @@ import { Copies } from './possible-loss.ts'
 import {
   afterDiskCheck,
   allowSave,
+  barringStarted,
   barWorseReplicas,
   beforeFirstLink,
   beforePersistence,
@@ -127,7 +128,7 @@ export class Safeguards {
         ...beforeAddingOpenNode(step, this.#deployment),
         ...beforePersistence(step),
         ...beforeSettingChange(step, this.#byAddress),
-        ...this.#withLastWrites(keepingFiles(step)),
+        ...this.#withLastWrites(barringStarted(keepingFiles(step), this.#deployment)),
       ])
     const steps = afterDiskCheck(prepared, this.#withDiskError, this.#mayChangeTopology(rule))
     const paused = [...new Set([...added, ...remedy].flatMap((step) => this.#securedBy(step, problem)))]

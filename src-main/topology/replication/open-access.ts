@@ -8,11 +8,10 @@ export interface AccessFacts extends LoginFacts {
   readonly answersWithoutLogin?: boolean | undefined
 }
 
-/** Whether a client without a password, or without a certificate either, could do more at the first server than at the second. */
+/** Whether a client without a password, or without a certificate, could do more at the first server than at the second. */
 export function isMoreOpen(one: AccessFacts, other: AccessFacts): boolean {
-  const hasOnlyOtherCertificates = needsCertificate(other) === true && needsCertificate(one) === false
-  const allowed = hasOnlyOtherCertificates ? ACCESS.none : (accessOf(other) ?? ACCESS.allKeys)
-  return (accessOf(one) ?? ACCESS.none) > allowed || hasWiderUser(one, other)
+  if (needsCertificate(other) === true && needsCertificate(one) === false) return true
+  return (accessOf(one) ?? ACCESS.none) > (accessOf(other) ?? ACCESS.allKeys) || hasWiderUser(one, other)
 }
 
 /** Any user with `nopass` is open to all who know its name. */

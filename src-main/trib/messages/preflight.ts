@@ -158,6 +158,8 @@ export const preflightMessages = defineMessages('preflight', {
     `Replica ${replica} has never synced and has none of its master's keys. The master will drop them when it returns.`,
   notInSync: (replica: string) =>
     `Replica ${replica} is not in sync with its master. Writes that it has missed will be lost.`,
+  hasExpiringFields: (replica: string) =>
+    `${replica} has hashes with expiring fields. A replica of Redis can miss that such a field was made permanent, and deletes it once it takes over. Only a full sync corrects that.`,
   fieldsMayBeLost: (primary: string) =>
     `Clients have sent HPERSIST or HGETEX to ${primary}. A replica that was restarting or behind at the former expiry of such a field has lost it.`,
   vectorsNotReplicated: (primary: string) =>
@@ -183,7 +185,7 @@ export const preflightMessages = defineMessages('preflight', {
   appliesNothing: (replica: string) =>
     `${replica} applies no writes of its primary. If it is under CLIENT PAUSE, end that with CLIENT UNPAUSE.`,
   needsNoLogin: (node: string, primary: string) =>
-    `Unlike ${primary}, ${node} needs no login, so anyone who can connect to it could read the data. Give it the same protection first.`,
+    `Unlike ${primary}, ${node} needs no login or no client certificate, so more clients could read the data. Give it the same protection first.`,
   aofWouldSkip: (node: string) =>
     `${node} would skip the writes of transactions and scripts when it loads its append-only file, because its default user lacks rights.`,
   commandDiffers: (node: string, primary: string, command: string) =>

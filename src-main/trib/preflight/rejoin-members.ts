@@ -1,3 +1,4 @@
+import { joinMessages, type Message } from '../../shared/message.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import type { FoundNode } from '../join/node-search.ts'
 import { repairMessages } from '../messages/repair.ts'
@@ -6,6 +7,7 @@ import { tribMessages } from '../messages/trib.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseOlderReplica } from './new-replicas.ts'
 import { followersOf } from './rejoin-copies.ts'
+import { differentUsers } from './users.ts'
 import { missingLogin } from './weaker-nodes.ts'
 
 /** One server may answer at several addresses. Two that were started from copies of one volume have one id too. @throws TribRefusal, ConnectFailure */
@@ -31,4 +33,17 @@ export async function refuseUnfitFollowers(members: readonly FoundNode[]): Promi
       if ((await infoOf(node, 'replication')).get('master_link_status') !== 'up')
         await refuseOlderReplica(node, primary.node, stepMessages.orStopIt)
     }
+}
+
+/** It can also come back with an old ACL file. Users may differ on purpose, so this is no refusal. @throws ConnectFailure */
+export async function oldLoginWarnings(members: readonly FoundNode[]): Promise<Message[]> {
+  const shards = members
+    .filter(({ myself }) => myself.role === 'primary')
+    .map((primary) =>
+      differentUsers(
+        primary.node,
+        followersOf(primary, members).map(({ node }) => node),
+      ),
+    )
+  return (await Promise.all(shards)).flat().map((text) => joinMessages([text, repairMessages.revokeBeforeJoining]))
 }

@@ -1,11 +1,13 @@
 import type { LoadedNode } from '../cluster-view.ts'
 import { commandStatsOf, lackingCommands, successfulCallsIn } from '../command-calls.ts'
+import { infoOf } from '../import/live/info-of.ts'
 import { listedKeys } from '../key-scan.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import type { Message } from '../../shared/message.ts'
 import { preflightMessages } from '../messages/preflight.ts'
 import type { TribNode } from '../trib-node.ts'
+import { VOLATILE_HASHES } from '../verify/activity.ts'
 
 /* Redis replicates some writes wrongly, and nothing tells whether a replica has missed any. */
 
@@ -33,6 +35,14 @@ export async function vectorSetWarning(primary: TribNode, signal?: AbortSignal):
   return undefined
 }
 
+/** The same for HPERSIST. A replica that has missed one still counts that hash as one with expiring fields. @throws ConnectFailure */
+export async function expiringFieldsWarning(replica: TribNode): Promise<Message | undefined> {
+  const hasSome = [...(await infoOf(replica, 'keyspace')).values()].some(
+    (counts) => Number(VOLATILE_HASHES.exec(counts)?.[1]) > 0,
+  )
+  return hasSome && (await isRedis(replica)) ? preflightMessages.hasExpiringFields(replica.name) : undefined
+}
+
 /** The failovers of a restart come long after its confirmation. @throws ConnectFailure */
 export async function restartWarnings({ steps }: OperationPlan, members: readonly LoadedNode[]): Promise<Message[]> {
   const primaries = members.filter(
@@ -44,7 +54,10 @@ export async function restartWarnings({ steps }: OperationPlan, members: readonl
 
 async function wasSent(node: TribNode, commands: readonly string[]): Promise<boolean> {
   const stats = await commandStatsOf(node)
-  if (!commands.some((command) => successfulCallsIn(stats?.get(`cmdstat_${command}`)) > 0)) return false
+  return commands.some((command) => successfulCallsIn(stats?.get(`cmdstat_${command}`)) > 0) && isRedis(node)
+}
+
+async function isRedis(node: TribNode): Promise<boolean> {
   const { isOurs, release } = await serverFacts(node)
   return !isOurs && release?.startsWith('Valkey') !== true
 }

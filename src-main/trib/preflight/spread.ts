@@ -8,7 +8,7 @@ import { runningImports } from '../running-imports.ts'
 import type { TribNode } from '../trib-node.ts'
 import { onlyPersistentWarning, unsavedSyncWarning } from './persistence.ts'
 import { shardsAfter } from './replica-moves.ts'
-import { vectorSetWarning } from './replication-faults.ts'
+import { expiringFieldsWarning, vectorSetWarning } from './replication-faults.ts'
 import { differenceFrom, unreadableFacts, weaknessesOf } from './weaker-nodes.ts'
 
 /**
@@ -39,7 +39,7 @@ export async function refuseRiskySpread(
       differences.includes(undefined) ? undefined : differences[0],
       await onlyPersistentWarning(node, holders(after, former)),
       await unsavedSyncWarning(node),
-      takesOver ? await vectorSetWarning(primary, signal) : undefined,
+      takesOver ? ((await expiringFieldsWarning(node)) ?? (await vectorSetWarning(primary, signal))) : undefined,
     ])
   }
 }

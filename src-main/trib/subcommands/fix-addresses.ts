@@ -9,7 +9,7 @@ import { withFoundNodes, type FoundNode, type SearchRequest } from '../join/node
 import { repairMessages } from '../messages/repair.ts'
 import { barWarning, endRejoin, openRejoins } from '../operation/open-rejoins.ts'
 import { refuseLoading } from '../preflight/rejoin-copies.ts'
-import { refuseDuplicateIds, refuseUnfitFollowers } from '../preflight/rejoin-members.ts'
+import { oldLoginWarnings, refuseDuplicateIds, refuseUnfitFollowers } from '../preflight/rejoin-members.ts'
 import { refuseLossyRejoin, syncsWithData, type Risk } from '../preflight/rejoin.ts'
 import { LONG_SYNC_MS, refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import { fullNodeWarning } from '../preflight/room.ts'
@@ -87,7 +87,8 @@ export function rejoinMovedNodes(request: RejoinRequest): Promise<Rejoined> {
     await refuseUnfitFollowers(loaded)
     const risks = await refuseLossyRejoin(loaded, request.acceptsLoss ? 'all' : [])
     for (const risk of risks) request.onEvent({ kind: 'warning', text: warningOf(risk) })
-    for (const text of await fullPrimaryWarnings(loaded)) request.onEvent({ kind: 'warning', text })
+    for (const text of [...(await fullPrimaryWarnings(loaded)), ...(await oldLoginWarnings(loaded))])
+      request.onEvent({ kind: 'warning', text })
     const saved = request.skipsBackup ? [] : await syncsWithData(loaded, risks)
     if (saved.length > 0) request.onEvent({ kind: 'warning', text: repairMessages.willSaveDropped })
     const comparedIds = [

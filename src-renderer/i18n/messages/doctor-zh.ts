@@ -73,7 +73,7 @@ export const doctorZh: Translations['doctor'] = {
   stopSyncing: (node) =>
     `${node} 在不断尝试同步，一旦成功就会丢弃自己的键。请先给它设置一个会失败的登录。已经开始的同步仍会继续：除非该节点的 INFO 显示 loading:1，否则请随即在其主节点上执行 CLIENT KILL TYPE replica 来中止。请立即备份该节点；主节点的 INFO 仍列出它时，不要做任何修复。`,
   closeReplicaFirst: (nodes) =>
-    `与分片中的其他节点不同，${nodes} 无需登录，任何能连接的人都可以读取其中的数据和 masterauth。请先给它同样的保护：为 default 用户设置密码或收回权限，或在所有端口上要求客户端证书。然后用 CLIENT KILL USER default 断开已有连接。对其他带 nopass 的用户也要这样做。`,
+    `与分片中的其他节点不同，${nodes} 无需登录或无需客户端证书，因此更多客户端可以读取其中的数据和 masterauth。请先给它同样的保护：为 default 用户设置密码或收回权限，或在所有端口上要求客户端证书。然后用 CLIENT KILL USER default 断开已有连接。对其他带 nopass 的用户也要这样做。`,
   makeRoomForBacklog: '请在副本连接之前调高它的 maxmemory，否则它会淘汰键或拒绝写入。',
   checkNodesFiles:
     '写不了 nodes.conf 的节点会在集群发生任何变更时退出，因此请先确认每个节点对 CLUSTER SAVECONFIG 都返回 OK。',
@@ -83,6 +83,8 @@ export const doctorZh: Translations['doctor'] = {
     '启动有副本的主节点之前，请检查它的文件是否最新：即使 AOF 文件也可能缺少写入（例如磁盘已满或断电之后），或在加载时丢失一些。请在没有网络的容器中，用相同的版本和用户、关闭集群模式加载这些文件的拷贝，并与副本比较键和值。如果它不缺少副本的任何写入，就启动主节点。如果双方各有对方缺少的写入，请从备份中合并。',
   revokeAtReplicaFirst: (nodes, users) =>
     `在 ${nodes} 上，以下用户可以用主节点拒绝的凭据登录：${users}。连接恢复后，持有该凭据的人可以读取新数据和 masterauth。如果该凭据已被撤销，请先在那里为用户设置与主节点相同的密码或禁用该用户，并用 CLIENT KILL USER 断开其连接。`,
+  startBarred: (primaries, isCluster) =>
+    `在 ${primaries} 下线期间，你启动的任何其他节点（包括以前的主节点）都可能带着旧数据当选，从而丢弃之后的所有写入。因此启动它们时${isCluster ? '必须设置 cluster-replica-no-failover yes' : '必须作为副本并设置 replica-priority 0'}，保持该设置直到同步完成，并再次诊断。`,
   copyBeforeStart: '服务器恢复后，副本会复制其主节点，即使主节点为空或数据更旧，因此请先完成备份。',
   allowStale: (nodes) =>
     `${nodes} 在没有复制连接时会拒绝 BGSAVE 和 DBSIZE。请允许这些命令，这也会让客户端读到它的旧数据。最后请把该设置改回 no。`,

@@ -99,6 +99,8 @@ export const preflightZh: Translations['preflight'] = {
     `副本 ${replica} 只有其主节点 ${keyCount} 个键中的 ${heldCount} 个，其余的键会丢失。请先让它完成同步。${advice}`,
   neverSynced: (replica) => `副本 ${replica} 从未完成同步，没有主节点的任何键。主节点恢复后会丢弃这些键。`,
   notInSync: (replica) => `副本 ${replica} 与主节点不同步，它错过的写入会丢失。`,
+  hasExpiringFields: (replica) =>
+    `${replica} 上有带过期字段的哈希。Redis 的副本可能漏掉字段已被设为永久的变更，并在接管后删除该字段。只有全量同步能纠正这一点。`,
   fieldsMayBeLost: (primary) =>
     `客户端曾向 ${primary} 发送 HPERSIST 或 HGETEX。如果副本在这类字段原定的过期时刻正在重启或存在延迟，它就已丢失该字段。`,
   vectorsNotReplicated: (primary) =>
@@ -117,7 +119,7 @@ export const preflightZh: Translations['preflight'] = {
   appliesNothing: (replica) =>
     `${replica} 没有应用主节点的写入。如果它处于 CLIENT PAUSE 状态，请用 CLIENT UNPAUSE 解除。`,
   needsNoLogin: (node, primary) =>
-    `与 ${primary} 不同，${node} 无需登录，任何能连接它的人都能读取数据。请先给它同样的保护。`,
+    `与 ${primary} 不同，${node} 无需登录或无需客户端证书，因此更多客户端能读取数据。请先给它同样的保护。`,
   aofWouldSkip: (node) => `${node} 的 default 用户权限不足，加载 AOF 文件时会跳过事务和脚本中的写入。`,
   commandDiffers: (node, primary, command) =>
     `${node} 和 ${primary} 中只有一个认识名为 ${command} 的命令，而副本会跳过不认识的写入。请比较它们的版本和 rename-command 配置。`,

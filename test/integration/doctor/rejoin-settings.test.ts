@@ -70,6 +70,12 @@ describePods((story) => {
     expect(await fix(pods)).toEqual({ code: 1, text: expect.stringMatching(/Raise the maxmemory.*TAKEOVER/s) })
   })
 
+  story('fix names a login that only a returned replica accepts', async (pods, cluster) => {
+    await moveAll(cluster, () => [])
+    await pods[3].call('ACL', 'SETUSER', 'old', 'on', '>revoked', '~*', '+@all')
+    expect(await fix(pods)).toEqual({ code: 0, text: expect.stringContaining('a login that was revoked') })
+  })
+
   story('fix fails if a replica gets no link after the nodes have joined', async (pods, cluster) => {
     await moveAll(cluster, () => ['--masterauth', 'outdated'])
     expect(await fix(pods)).toEqual({ code: 1, text: expect.stringContaining('masterauth') })

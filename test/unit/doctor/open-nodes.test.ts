@@ -74,3 +74,9 @@ it.each([
     expect(texts.join().includes('a login that the primary refuses: app')).toBe(isHeld)
   },
 )
+
+it('takes a password for no substitute for a certificate', () => {
+  const users = fields({ default: 'on ~* +@all' })
+  const [plain, tls] = [1, 0].map((port) => ({ users, config: fields({ port, 'tls-auth-clients': 'yes' }) }))
+  expect([isMoreOpen(plain, tls), isMoreOpen(tls, plain)]).toEqual([true, false])
+})

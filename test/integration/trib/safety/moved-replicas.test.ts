@@ -133,6 +133,14 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       expect(await problems(`spread --yes ${first.address}`)).toContain('have sent VADD')
     })
 
+    it.runIf(kind === 'redis-8.8')('replaces no primary if it has expiring fields', async () => {
+      const [[first], [second]] = await placedCluster(kind, '23 23 43')
+      await first.call('hsetex', '{b}h', 'ex', 900, 'fields', 1, 'f', 'v')
+      await second.call('hsetex', '{c}h', 'ex', 900, 'fields', 1, 'f', 'v')
+      await atAll([first, second], 'wait 1 5000')
+      expect(await problems(`spread --yes ${first.address}`)).toContain('has hashes with expiring fields')
+    })
+
     it('is given no shard by spread if it needs no login, and takes no shard’s only persistence away', async () => {
       const { nodes, address } = await unspread(kind)
       await Promise.all(nodes.map((node) => node.call('config', 'set', 'save', node === nodes[1] ? '3600 1' : '')))

@@ -73,3 +73,17 @@ it('warns of the default user’s rights before the start of a primary that is d
   expect(remedy.map(({ text }) => english(text)).join()).toContain(english(doctorMessages.beforeAofLoad))
   expect(remedy.flatMap(({ shell }) => shell)).toContain('# slotscope cli -h s -p 1 SENTINEL FAILOVER g')
 })
+
+it.each([
+  ['master,fail', true],
+  ['master', false],
+])('bars a former primary from elections if its successor is %s: %s', (flags, isBarred) => {
+  const view = [
+    `${'a'.repeat(40)} a:1@2 myself,master - 0 0 1 connected 0-99`,
+    `${'b'.repeat(40)} b:1@2 master - 0 0 2 connected 100-199`,
+    `${'c'.repeat(40)} c:1@2 master,fail - 0 0 3 disconnected`,
+    `${'d'.repeat(40)} d:1@2 ${flags} - 0 0 4 connected 200-16383`,
+  ]
+  const { remedy } = findingsOf(snapshot([server('a:1', { view })])).find(({ rule }) => rule === 'node-down')
+  expect(english(remedy.at(-1).text).includes('only with cluster-replica-no-failover yes')).toBe(isBarred)
+})
