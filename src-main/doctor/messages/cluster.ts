@@ -37,7 +37,7 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
   repairBus:
     'If this lasts, check that the nodes reach each other in both directions on the bus port, which follows the @ in CLUSTER NODES.',
   restartOnlyWithData:
-    'Copy a stopped primary’s files and a fresh snapshot of a replica elsewhere. Unless those files pass the following check, keep it stopped until a replica has taken over: it would come back empty or with old data, and its replicas would copy that. On Redis, no append-only file passes if fields of your hashes expire.',
+    'Copy a stopped primary’s files and a fresh snapshot of a replica elsewhere, and find out which of them has the later data. If a replica has, keep the primary stopped until that replica has taken over, or the replicas would copy its empty or old data. If the primary has, start it first, and promote no replica.',
   secureReplicas: (replicas: string) =>
     `${replicas} may have later data than the primary’s files, and will copy the primary once it runs. Unless those files are current, bring that replica back first and run the doctor again. Either way, copy its files elsewhere.`,
   startPrimary: (node: string) =>
@@ -47,7 +47,7 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
   promoteBest:
     'If the primary stays down and no replica takes over within a few seconds after the node timeout, promote the one with the latest data. The plan refuses one that is empty or stale.',
   giveUpSlots:
-    'Only if the primary and its files are gone for good: run slotscope trib fix with --fix-with-unreachable-masters. The slots are then served again, but all their keys are lost.',
+    'Other nodes that are down may have these keys in their files, also former primaries that are listed without slots. Start each with cluster-replica-no-failover yes, and run the doctor again. Only if the primary, those nodes and all their files are gone for good: run slotscope trib fix with --fix-with-unreachable-masters. The slots are then served again, but all their keys are lost, also at any node that returns.',
   awaitSentinels:
     'The sentinels promote a replica after down-after-milliseconds. If they do not, give the doctor their logs.',
   promotedAlready: (node: string) =>

@@ -29,7 +29,7 @@ export const clusterRuleZh: Translations['clusterRule'] = {
   cutOffCause: '进程仍有响应，因此是集群总线不通，或该节点刚刚恢复。',
   repairBus: '如果持续如此，请检查节点之间的总线端口是否双向可达，即 CLUSTER NODES 中 @ 之后的端口。',
   restartOnlyWithData:
-    '请把已停止的主节点的文件和副本的最新快照复制到别处。除非这些文件通过下述检查，否则在副本接管之前不要启动它：它会以空数据或旧数据恢复，副本随后会复制这些数据。在 Redis 上，如果使用了哈希字段过期，任何 AOF 文件都不算通过。',
+    '请把已停止的主节点的文件和副本的最新快照复制到别处，并查明哪一方的数据更新。如果是副本，在它接管之前不要启动主节点，否则副本会复制主节点的空数据或旧数据。如果是主节点，请先启动它，不要提升任何副本。',
   secureReplicas: (replicas) =>
     `${replicas} 的数据可能比主节点的文件更新，而主节点一旦运行，它就会复制主节点。除非主节点的文件是最新的，否则请先恢复该副本并再次诊断。无论如何，都请把它的文件复制到别处。`,
   startPrimary: (node) => `修复通往 ${node} 的网络，或用它自己的数据文件和配置重新启动它。`,
@@ -37,7 +37,7 @@ export const clusterRuleZh: Translations['clusterRule'] = {
   promoteBest:
     '如果主节点仍未恢复，且节点超时后几秒内仍无副本接管，请提升数据最新的副本。该计划会拒绝空的或过旧的副本。',
   giveUpSlots:
-    '仅当主节点及其文件已永久丢失时：带 --fix-with-unreachable-masters 运行 slotscope trib fix。这些槽会恢复服务，但其中的键全部丢失。',
+    '其他已下线的节点（包括列表中没有槽的以前的主节点）的文件中可能有这些键。请以 cluster-replica-no-failover yes 启动它们，并再次诊断。仅当主节点、这些节点及其全部文件都已永久丢失时：带 --fix-with-unreachable-masters 运行 slotscope trib fix。这些槽会恢复服务，但其中的键全部丢失，之后恢复的节点上的也不例外。',
   awaitSentinels: '哨兵会在 down-after-milliseconds 之后提升一个副本。如果没有，请把哨兵的日志交给诊断。',
   promotedAlready: (node) =>
     `${node} 是具有相同复制历史的主节点，可能已被提升。如果确实如此，请跳过下面的步骤：把其他副本指向它，并且只有把 replicaof 设为它之后才启动旧主节点。`,
