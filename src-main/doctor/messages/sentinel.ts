@@ -62,7 +62,8 @@ export const sentinelRuleMessages = defineMessages('sentinelRule', {
     'Sentinels pass over a replica that they cannot reach, that has replica-priority 0, or that lost its link long before the primary failed. After SENTINEL RESET they know no replicas until the primary answers.',
   allowPromotion: (node: string) =>
     `Otherwise, if ${node} has its keys and may become the primary, allow that. The sentinels try again within twice their failover-timeout.`,
-  reachReplicas: 'Otherwise make the replicas reachable from the sentinels, at the addresses in SENTINEL REPLICAS.',
+  reachReplicas:
+    'If the primary stays down, make the replicas reachable from the sentinels, at the addresses in SENTINEL REPLICAS.',
   promoteByHand:
     'If neither is possible, keep the old primary stopped, and choose the replica with the latest data. The writes that it missed are lost.',
   foreign: (node: string, group: string, upstream: string) =>

@@ -35,7 +35,9 @@ export async function refuseWorseCopy(
     throw new TribRefusal('NOT_SYNCED', [stepMessages.hasNoCopy(node.name), stepMessages.forceAnyway])
   for (const line of chosen.lines.filter((one) => one.nodeId !== nodeId && one.primaryId === primaryId)) {
     const other = await Promise.race([copyAt(line, chosen, access), delay(ANSWER_MS, undefined, { ref: false })])
-    if (other === 'unreadable' || (other && !isRated(other) && mayBeAhead(other, own)))
+    const isAhead = other === 'unreadable' || (other && !isRated(other) && mayBeAhead(other, own))
+    // If the chosen one has just won an election, the other has those writes from it.
+    if (isAhead && (await node.view()).myself.primaryId !== undefined)
       throw new TribRefusal('NOT_SYNCED', [
         stepMessages.siblingAhead(formatAddress(line.address), node.name),
         stepMessages.forceAnyway,

@@ -30,7 +30,7 @@ const DOWN_MS = 3000
 /** A replica that cannot load what it gets asks for it again and again. Each of a primary's replicas may need this many syncs. */
 const SYNCS_PER_REPLICA = 2
 
-interface SyncContext extends Pick<OperationContext, 'onEvent' | 'signal'> {
+export interface SyncContext extends Pick<OperationContext, 'onEvent' | 'signal'> {
   /** How the replica is about to take over; plain if absent. */
   readonly mode?: FailoverStep['mode'] | undefined
   /** Wait only until the primary has let the replica in. */

@@ -11,7 +11,7 @@ import { barWarning, endRejoin, openRejoins } from '../operation/open-rejoins.ts
 import { refuseLoading } from '../preflight/rejoin-copies.ts'
 import { oldLoginWarnings, refuseDuplicateIds, refuseUnfitFollowers } from '../preflight/rejoin-members.ts'
 import { refuseLossyRejoin, syncsWithData, type Risk } from '../preflight/rejoin.ts'
-import { LONG_SYNC_MS, refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
+import { LONG_SYNC_MS, refuseUnsyncedReplica, type SyncContext } from '../preflight/replica-sync.ts'
 import { fullNodeWarning } from '../preflight/room.ts'
 import { backlogOverLimit } from '../preflight/successor.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -126,8 +126,8 @@ export function rejoinMovedNodes(request: RejoinRequest): Promise<Rejoined> {
     for (const nodeId of open.flatMap(({ unfoundIds }) => unfoundIds))
       request.onEvent({ kind: 'warning', text: repairMessages.mayStayBarred(nodeId) })
     request.onEvent({ kind: 'ok', text: 'These nodes are reached at their new addresses.' })
-    const waiting = { onEvent: request.onEvent, signal: request.signal }
-    return { outcome, advice, unlinked: await retryWhileLoading(waiting, () => unlinkedReplicas(loaded, request)) }
+    const waiting = { onEvent: request.onEvent, signal: request.signal, acceptsSyncing: true }
+    return { outcome, advice, unlinked: await retryWhileLoading(waiting, () => unlinkedReplicas(loaded, waiting)) }
   })
 }
 
@@ -143,13 +143,18 @@ function refuseUnjoinable(members: readonly FoundNode[], changes: readonly Addre
   if (lines.length > 0) throw new TribRefusal('NOT_REPAIRED', [...lines, repairMessages.correctAnnouncement])
 }
 
-/** A restart also loses settings that were made at run time, such as `masterauth`. And a sync that has begun can still fail. */
-async function unlinkedReplicas(members: readonly FoundNode[], { onEvent, signal }: RejoinRequest): Promise<Message[]> {
+/** Waits for the syncs that a rejoin has started. They can take long, so the other repairs come first. @throws TribRefusal */
+export function failedSyncs(request: RejoinRequest): Promise<Message[]> {
+  const context = { onEvent: request.onEvent, signal: request.signal, syncTimeoutMs: LONG_SYNC_MS }
+  return withFoundNodes(request, ({ members }) => retryWhileLoading(context, () => unlinkedReplicas(members, context)))
+}
+
+/** A restart also loses settings that were made at run time, such as `masterauth`. */
+async function unlinkedReplicas(members: readonly FoundNode[], context: SyncContext): Promise<Message[]> {
   const failures = members.map(async (member) => {
     const primary = primaryAmong(members, { ...member, ...(await member.node.view()) })
     try {
-      if (primary)
-        await refuseUnsyncedReplica(member.node, primary.node, { onEvent, signal, syncTimeoutMs: LONG_SYNC_MS })
+      if (primary) await refuseUnsyncedReplica(member.node, primary.node, context)
       return []
     } catch (error) {
       if (!(error instanceof TribRefusal) || error.code !== 'NOT_SYNCED') throw error

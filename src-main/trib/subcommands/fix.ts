@@ -22,7 +22,7 @@ import { TribRefusal, type TribRefusalCode } from '../refusal.ts'
 import { CANNOT_MOVE_ON } from '../steps/move-slots.ts'
 import { verifyingRepair } from '../verify/repair.ts'
 import { reportCheck, type CheckResult } from './check.ts'
-import { rejoinMovedNodes, type RejoinRequest } from './fix-addresses.ts'
+import { failedSyncs, rejoinMovedNodes, type RejoinRequest } from './fix-addresses.ts'
 import { askAboutDifferentKeys, type Ask } from './fix-different-keys.ts'
 import { readRepairFacts, withDoubts } from './fix-facts.ts'
 import { dropJournalledCopies } from './fix-left-copies.ts'
@@ -74,7 +74,8 @@ export async function fix(request: FixRequest): Promise<FixResult> {
   try {
     const splits = await dropJournalledCopies(request)
     const result = await verifyingRepair(request, (verified) => repairAll(verified, splits))
-    if (unlinked.length > 0) throw new TribRefusal('NOT_SYNCED', unlinked)
+    const unsynced = outcome === 'done' && unlinked.length === 0 ? await failedSyncs(request) : unlinked
+    if (unsynced.length > 0) throw new TribRefusal('NOT_SYNCED', unsynced)
     return { ...result, repairCount: result.repairCount + Number(outcome === 'done') }
   } catch (error) {
     if (advice === undefined || !(error instanceof TribRefusal) || error.code !== 'NOT_REPAIRED') throw error

@@ -55,7 +55,7 @@ export const sentinelRuleZh: Translations['sentinelRule'] = {
     '哨兵会跳过无法连通的副本、replica-priority 为 0 的副本，以及在主节点故障前很久就已断开的副本。SENTINEL RESET 之后，在主节点应答前哨兵不知道任何副本。',
   allowPromotion: (node) =>
     `否则，如果 ${node} 的键仍在且可以成为主节点，请允许其提升。哨兵会在两倍 failover-timeout 之内重试。`,
-  reachReplicas: '否则，请使哨兵能通过 SENTINEL REPLICAS 中的地址连通副本。',
+  reachReplicas: '如果主节点仍然下线，请使哨兵能通过 SENTINEL REPLICAS 中的地址连通副本。',
   promoteByHand: '如果都不可行，保持原主节点停止，并选定数据最新的副本。它错过的写入会丢失。',
   foreign: (node, group, upstream) => `哨兵把 ${node} 列为 ${group} 的副本，但它复制的是 ${upstream}。`,
   foreignImpact: '从它读到的是另一个主节点的键。如果哨兵提升它，该组的所有服务器都会用这些键替换自己的键。',
