@@ -70,7 +70,7 @@ export const serverRuleMessages = defineMessages('serverRule', {
     'The last background save failed. Probably the disk is full, the directory is not writable, or the fork lacked memory.',
   writeRefused: (reason: string) => `The operating system refused to write the file: ${reason}.`,
   repairDisk:
-    'Fix what the server’s log names: free or add disk space, or make its directory writable. Do not restart the server or delete its RDB and AOF files: that loses data. If it has stopped already, its files lack its last writes, so let a replica take over.',
+    'Fix what the server’s log names: free or add disk space, or make its directory writable. Do not restart the server or delete its RDB and AOF files: that loses data. If it has stopped already, its files may lack its last writes, so compare them with its replicas before you start or replace it.',
   saveAgain: 'Save again. The error ends when that succeeds.',
   appendsAgain: 'The server retries every second, and accepts writes as soon as that succeeds.',
   failOverFromDisk: (replica: string) =>

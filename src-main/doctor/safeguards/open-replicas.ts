@@ -20,18 +20,19 @@ export function beforeLinkingOpenReplicas({ primary, replicas }: Shard): RemedyS
   // A remedy may also reverse their roles.
   const nodes = needsRepair ? [primary, ...replicas].filter(({ server }) => server?.users ?? server?.config) : []
   const exposed = moreOpen(nodes, nodes)
-  if (exposed.length > 0) return [{ text: doctorMessages.closeReplicaFirst(nodeList(exposed)), needsDecision: true }]
   const usersAt = (node: Member): string[] => revokedLogins(toldBy(node), toldBy(primary))
   const outdated = nodes.filter((node) => usersAt(node).length > 0)
-  if (outdated.length === 0) return []
   const users = shortList([...new Set(outdated.flatMap(usersAt))])
-  return [{ text: doctorMessages.revokeAtReplicaFirst(nodeList(outdated), users), needsDecision: true }]
+  return [
+    ...(exposed.length > 0 ? [doctorMessages.closeReplicaFirst(nodeList(exposed))] : []),
+    ...(outdated.length > 0 ? [doctorMessages.revokeAtReplicaFirst(nodeList(outdated), users)] : []),
+  ].map((text) => ({ text, needsDecision: true }))
 }
 
 /** The users with a password at the replica that the primary refuses. */
 function revokedLogins(replica: ServerSnapshot, primary: ServerSnapshot): string[] {
   return usersThatDiffer(primary, replica).filter((user) => {
-    if (!replica.users || !primary.users) return true
+    if (!replica.users || !primary.users) return [replica, primary].every(({ config }) => config?.get('requirepass'))
     if (!rulesOf(replica, user).includes('on')) return false
     const rules = rulesOf(primary, user)
     const accepts = (password: string): boolean =>

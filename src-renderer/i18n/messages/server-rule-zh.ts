@@ -57,7 +57,7 @@ export const serverRuleZh: Translations['serverRule'] = {
   snapshotFailed: '上一次后台保存失败。可能是磁盘已满、目录不可写，或 fork 时内存不足。',
   writeRefused: (reason) => `操作系统拒绝写入该文件：${reason}。`,
   repairDisk:
-    '按服务器日志所述修复：释放或增加磁盘空间，或让其目录可写。不要重启服务器，也不要删除它的 RDB 和 AOF 文件，否则会丢失数据。如果它已经停止，它的文件缺少最后的写入，因此请让副本接管。',
+    '按服务器日志所述修复：释放或增加磁盘空间，或让其目录可写。不要重启服务器，也不要删除它的 RDB 和 AOF 文件，否则会丢失数据。如果它已经停止，它的文件可能缺少最后的写入，因此在启动或替换它之前，请先与副本比较。',
   saveAgain: '重新保存。成功后错误即消失。',
   appendsAgain: '服务器每秒重试一次，成功后立即恢复写入。',
   failOverFromDisk: (replica) =>

@@ -80,3 +80,13 @@ it('takes a password for no substitute for a certificate', () => {
   const [plain, tls] = [1, 0].map((port) => ({ users, config: fields({ port, 'tls-auth-clients': 'yes' }) }))
   expect([isMoreOpen(plain, tls), isMoreOpen(tls, plain)]).toEqual([true, false])
 })
+
+it('names a revoked login beside a replica that needs none', () => {
+  const servers = [
+    server('a:1', { info: { role: 'master' }, config: { requirepass: '<secret-1>' } }),
+    server('b:1', { info: REPLICA, config: { requirepass: '' } }),
+    server('c:1', { info: REPLICA, config: { requirepass: '<secret-2>' } }),
+  ]
+  const texts = findingsOf(snapshot(servers)).flatMap(({ remedy }) => remedy.map(({ text }) => english(text)))
+  expect(texts.join()).toMatch(/no login is needed at b:1,.*At c:1, these users/)
+})
