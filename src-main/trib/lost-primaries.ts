@@ -31,6 +31,13 @@ export function missingPrimaries(view: Nodes): MissingNode[] {
   )
 }
 
+/** Other nodes that we can't ask, and whose files may have the keys of uncovered slots. A former primary does not show its shard. */
+export function possibleHolders(view: Nodes): MissingNode[] {
+  const lost = missingPrimaries(view)
+  const servingIds = new Set<string | undefined>(view.loaded.map(({ myself }) => myself.nodeId))
+  return view.missing.filter((one) => !lost.includes(one) && !servingIds.has(one.line.primaryId))
+}
+
 /** Primaries with slots that the seed has forgotten, and other nodes know. */
 export function unlistedPrimaries({ loaded, missing }: Nodes): MissingNode[] {
   const knownIds = new Set([...loaded.map(({ myself }) => myself.nodeId), ...missing.map(({ line }) => line.nodeId)])

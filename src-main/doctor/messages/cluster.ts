@@ -39,7 +39,7 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
   restartOnlyWithData:
     'Copy a stopped primary’s files and a fresh snapshot of a replica elsewhere, and find out which of them has the later data. If a replica has, keep the primary stopped until that replica has taken over, or the replicas would copy its empty or old data. If the primary has, start it first, and promote no replica.',
   secureReplicas: (replicas: string) =>
-    `${replicas} may have later data than the primary’s files, and will copy the primary once it runs. Unless those files are current, bring that replica back first and run the doctor again. Either way, copy its files elsewhere.`,
+    `${replicas} may have later data than the primary’s files, and will copy the primary once it runs. Copy its files elsewhere.`,
   startPrimary: (node: string) =>
     `Repair the network to ${node}, or start it again with its own data files and configuration.`,
   promote: (node: string) =>
@@ -261,8 +261,7 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
   removeOwnFlag: 'Stop it with SHUTDOWN SAVE, remove fail from the myself line of its nodes.conf, and start it.',
   repairConf:
     'Replace the damaged line with the line for the same id in CLUSTER NODES of another node, and add any lines that are missing. Remove the flags fail, fail? and myself from the new lines, and any square brackets with their contents. Then the flags of the node’s own line must begin with myself. If the last line is missing, add “vars currentEpoch N lastVoteEpoch N”, where N is cluster_current_epoch in CLUSTER INFO.',
-  startRepaired:
-    'Start the node. If it is a primary without a current append-only file, let a replica take over first, or the replicas would copy its empty or old data.',
+  startRepaired: 'Start the node.',
   chained: (replica: string, other: string) => `${replica} follows ${other}, which is itself a replica.`,
   chainedImpact: 'It cannot take over when the primary fails, and clients may not find it for reads.',
   chainedCause:

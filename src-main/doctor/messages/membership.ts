@@ -93,7 +93,7 @@ export const membershipRuleMessages = defineMessages('membershipRule', {
   secureOutsider: (node: string) =>
     `Keep the cluster’s clients away from ${node}. Then save it, and copy the file elsewhere: it may have writes that the cluster lacks. If it is an unrelated server, move it to another address.`,
   startInClusterMode:
-    'Start the node with its own configuration, nodes.conf and data files. If it is still listed as a primary, do that only if those files are current, and otherwise let a replica take over first. If it has been replaced, it drops its keys, so restore from the copied files what the cluster lacks.',
+    'Start the node with its own configuration, nodes.conf and data files. If it has been replaced, it drops its keys, so restore from the copied files what the cluster lacks.',
   ruleOutMove:
     'Check that no server still has the old id: with CLUSTER MYID if it runs, and in the myself line of its nodes.conf if it is stopped. If one does, stop here, and run the doctor again when it runs, with its address too.',
   findStranger: (nodeId: string) =>

@@ -76,7 +76,7 @@ export const placementMessages = defineMessages('placement', {
   excludePartition: (domain: string) =>
     `Check on the machines of ${domain} whether the nodes run. If they do, or if you cannot tell, repair the network and promote nothing: they may still accept writes, which a promotion would discard.`,
   bringBack: (domain: string) =>
-    `If the nodes have stopped, bring ${domain} back, and start them with their data and configuration files. But keep a primary stopped that has no current data on disk: all its replicas would copy it, also those beside it. Start only the other nodes then, and run the doctor again for the promotion.`,
+    `If the nodes have stopped, bring ${domain} back, and start them with their data and configuration files.`,
   addReplica:
     'Start an empty server on another host, in another zone if you use zones, and make it a replica of the primary.',
   addSentinels:

@@ -61,7 +61,7 @@ export const sentinelRuleMessages = defineMessages('sentinelRule', {
   noGoodReplicaCause:
     'Sentinels pass over a replica that they cannot reach, that has replica-priority 0, or that lost its link long before the primary failed. After SENTINEL RESET they know no replicas until the primary answers.',
   allowPromotion: (node: string) =>
-    `Otherwise, if ${node} has its keys and may become the primary, allow that. The sentinels try again within twice their failover-timeout.`,
+    `If ${node} has the latest data that is left and may become the primary, allow that. The sentinels try again within twice their failover-timeout.`,
   reachReplicas:
     'If the primary stays down, make the replicas reachable from the sentinels, at the addresses in SENTINEL REPLICAS.',
   promoteByHand:
@@ -160,7 +160,7 @@ export const sentinelRuleMessages = defineMessages('sentinelRule', {
   allowCommands:
     'Check in ACL LOG and rename-command of the replicas that sentinels may send MULTI, SLAVEOF, CONFIG REWRITE, CLIENT KILL and EXEC.',
   acceptStale: (duration: string) =>
-    `Otherwise raise down-after-milliseconds, so that the sentinels accept a replica whose link has been down for ${duration}. Any writes that the primary took in that time are lost. After TILT mode or a restart, sentinels date the primary's failure too late, so there may be none.`,
+    `If no later data is left, raise down-after-milliseconds, so that the sentinels accept a replica whose link has been down for ${duration}. Any writes that the primary took in that time are lost. After TILT mode or a restart, sentinels date the primary's failure too late, so there may be none.`,
   restoreDownAfter: (value: string) =>
     `After the failover, set down-after-milliseconds back to ${value} at each sentinel.`,
   afterTilt:

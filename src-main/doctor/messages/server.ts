@@ -84,6 +84,13 @@ export const serverRuleMessages = defineMessages('serverRule', {
     'Servers on one host have the same dir and file name. That is harmless only if each has its own volume there.',
   separateFiles:
     'Give each of them a directory of its own, one at a time. Restart only a replica whose primary has all its keys, so fail a primary over first, to a new replica if need be. Check that its configuration makes it a replica, take along only its nodes.conf, and wait for its full sync. Move the last one too, although the finding is gone by then: its files are still mixed.',
+  wouldDropFields: (nodes: string) => `${nodes} can lose fields of hashes at the next start.`,
+  droppedFieldsImpact:
+    'Nothing yet. After a start, fields whose expiry was extended or removed can be missing, also at the replicas.',
+  expiresWhileLoading:
+    'While it loads an append-only file, Redis deletes a field whose earlier expiry has passed, before it reads the later change.',
+  rewriteBeforeRestart:
+    'No setting prevents this, so check those hashes after a crash. Before each planned restart, stop the writes until it is over, and rewrite the file, one server at a time.',
   wouldSkipWrites: (nodes: string) =>
     `${nodes} can lose the writes of transactions, scripts or SORT at the next start.`,
   hasSkippedWrites: (nodes: string) => `${nodes} skipped commands while loading the append-only file.`,

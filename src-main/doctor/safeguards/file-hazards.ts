@@ -1,11 +1,11 @@
 import { joinMessages, type Message } from '../../shared/message.ts'
 import type { Deployment } from '../deployment.ts'
 import type { NodeCommand, Problem, RemedyStep } from '../finding.ts'
-import { clusterRuleMessages } from '../messages/cluster.ts'
 import { doctorMessages } from '../messages/doctor.ts'
 import { serverRuleMessages } from '../messages/server.ts'
 import type { Rule } from '../rule.ts'
 import { wouldSkipWrites } from '../../topology/replication/aof-rights.ts'
+import { RESTART_WITH_DATA } from '../rules/cluster/helpers/saving.ts'
 import { sharingFile } from '../rules/server/helpers/data-files.ts'
 import { shortList } from '../rules/server/helpers/node-list.ts'
 import { addressesOf, dataServers } from '../rules/server/helpers/servers.ts'
@@ -56,13 +56,16 @@ export class FileHazards {
     return this.#hazards.flatMap(({ rule, reason }) => (rule ? [reason] : []))
   }
 
-  /** The step without its harmful commands, and with the reason for that. */
-  avoidedIn(step: RemedyStep, rule: Rule): RemedyStep {
-    if (step.startsServer || step.text === clusterRuleMessages.restartOnlyWithData) {
-      const rights = this.#maySkipWrites ? [doctorMessages.beforeAofLoad, serverRuleMessages.letAofLoad] : []
-      step = { ...step, text: joinMessages([...rights, step.text, doctorMessages.checkFiles]) }
-    }
-    return this.#hazards.filter((hazard) => hazard.rule !== rule).reduce(withoutHazard, step)
+  /** The steps without their harmful commands, and with the reason for that. */
+  avoidedIn(steps: readonly RemedyStep[], rule: Rule): RemedyStep[] {
+    const hazards = this.#hazards.filter((hazard) => hazard.rule !== rule)
+    const firstStart = steps.find((step) => step.startsServer || step === RESTART_WITH_DATA)
+    return steps.map((step) => hazards.reduce(withoutHazard, step === firstStart ? this.#checkingFiles(step) : step))
+  }
+
+  #checkingFiles(step: RemedyStep): RemedyStep {
+    const rights = this.#maySkipWrites ? [doctorMessages.beforeAofLoad, serverRuleMessages.letAofLoad] : []
+    return { ...step, text: joinMessages([...rights, step.text, doctorMessages.checkFiles]) }
   }
 }
 

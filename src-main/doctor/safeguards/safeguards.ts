@@ -120,9 +120,11 @@ export class Safeguards {
     const effects = this.#effectsOf(problem, changes)
     const added = this.#precautions(effects, before.flatMap(savedBy))
     const isSpecific = added.some(({ needsDecision }) => needsDecision)
-    const prepared = [...before, ...added.map((step) => ({ ...step, isFallback: rest[0]!.isFallback })), ...rest]
-      .filter((step) => !(isSpecific && step === COMPARE_FIRST))
-      .map((step) => this.#hazards.avoidedIn(step, rule))
+    const guarded = [...before, ...added.map((step) => ({ ...step, isFallback: rest[0]!.isFallback })), ...rest].filter(
+      (step) => !(isSpecific && step === COMPARE_FIRST),
+    )
+    const prepared = this.#hazards
+      .avoidedIn(guarded, rule)
       .flatMap((step) => [
         ...this.#beforeSave(step, problem),
         ...beforeAddingOpenNode(step, this.#deployment),

@@ -108,6 +108,8 @@ export const repairMessages = defineMessages('repair', {
     `*** Fixing ${what} with ${count} unreachable masters is dangerous: slots about masters that are not reachable would count as not covered and be given to the reachable nodes.`,
     '    This can cause data loss and is rarely what you want to do. If you really want to proceed use the --fix-with-unreachable-masters option.',
   ],
+  stoppedMayHaveKeys: (nodes: string) =>
+    `${nodes} cannot be asked, and may have the keys of these slots. A node deletes them if it returns after this repair. Copy its files first.`,
   mayBeRestarting: (nodes: string) => `${nodes} answered a moment ago and does not now; it may be restarting.`,
   slotsOpen: (slots: string) => `The following slots are open: ${slots}`,
   nodesMoved: (nodes: string) => `The nodes at ${nodes} have new addresses, which other nodes do not know.`,

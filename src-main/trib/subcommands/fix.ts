@@ -7,7 +7,8 @@ import type { ClusterView } from '../cluster-view.ts'
 import type { Finding } from '../event.ts'
 import { contestedSlots, openSlotFindings, uncoveredSlots } from '../findings.ts'
 import { refuseForgottenNodes, refuseFormerMember } from '../forgotten-nodes.ts'
-import { missingPrimaries, refuseServingPrimaries } from '../lost-primaries.ts'
+import { formatAddress } from '../../shared/address.ts'
+import { missingPrimaries, possibleHolders, refuseServingPrimaries } from '../lost-primaries.ts'
 import { splitHeadline, type SplitKeys } from '../mover/split-keys.ts'
 import { findHidingNodes, hiddenKeyFindings } from '../operation/hidden-slots.ts'
 import { resumeOperation, rollBackOperation } from '../operation/run-operation.ts'
@@ -217,6 +218,10 @@ class FixRun {
     await this.refuseUnreachable(view, 'slots coverage')
     for (const member of view.loaded) if (member.lines.length === 1) await refuseFormerMember(member)
     if (this.request.withUnreachable !== true) await refuseForgottenNodes(view.loaded, this.request.signal)
+    const holders = possibleHolders(view)
+      .map(({ line }) => formatAddress(line.address))
+      .sort()
+    if (holders.length > 0) onEvent({ kind: 'warning', text: repairMessages.stoppedMayHaveKeys(holders.join(', ')) })
     onEvent({ kind: 'step', text: 'Fixing slots coverage...' })
     const counts = new Map(view.loaded.map(({ myself }) => [myself.nodeId, countSlots(myself.slotRanges)]))
     const facts = await readRepairFacts(view, slots, this.request)

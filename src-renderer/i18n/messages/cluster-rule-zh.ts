@@ -31,7 +31,7 @@ export const clusterRuleZh: Translations['clusterRule'] = {
   restartOnlyWithData:
     '请把已停止的主节点的文件和副本的最新快照复制到别处，并查明哪一方的数据更新。如果是副本，在它接管之前不要启动主节点，否则副本会复制主节点的空数据或旧数据。如果是主节点，请先启动它，不要提升任何副本。',
   secureReplicas: (replicas) =>
-    `${replicas} 的数据可能比主节点的文件更新，而主节点一旦运行，它就会复制主节点。除非主节点的文件是最新的，否则请先恢复该副本并再次诊断。无论如何，都请把它的文件复制到别处。`,
+    `${replicas} 的数据可能比主节点的文件更新，而主节点一旦运行，它就会复制主节点。请把它的文件复制到别处。`,
   startPrimary: (node) => `修复通往 ${node} 的网络，或用它自己的数据文件和配置重新启动它。`,
   promote: (node) => `如果主节点仍未恢复，且节点超时后几秒内仍无副本接管，请提升 ${node}。它未收到的写入会丢失。`,
   promoteBest:
@@ -222,7 +222,7 @@ export const clusterRuleZh: Translations['clusterRule'] = {
   removeOwnFlag: '用 SHUTDOWN SAVE 停止它，从其 nodes.conf 的 myself 行删除 fail，然后启动。',
   repairConf:
     '用另一个节点 CLUSTER NODES 中相同 ID 的行替换损坏的行，并补上缺失的行。删除新行中的 fail、fail? 和 myself 标记，以及方括号及其内容。该节点自己那一行的标记必须以 myself 开头。如果缺少最后一行，请添加“vars currentEpoch N lastVoteEpoch N”，其中 N 为 CLUSTER INFO 中的 cluster_current_epoch。',
-  startRepaired: '启动该节点。如果它是没有最新 AOF 文件的主节点，请先让副本接管，否则副本会复制它的空数据或旧数据。',
+  startRepaired: '启动该节点。',
   chained: (replica, other) => `${replica} 跟随的 ${other} 本身也是副本。`,
   chainedImpact: '主节点故障时它无法接管，客户端也可能找不到它来读取。',
   chainedCause: '它错过了一次故障转移，或它的主节点被改成了副本。故障转移后的几秒内这是正常的。',

@@ -76,7 +76,7 @@ export const membershipRuleZh: Translations['membershipRule'] = {
   secureOutsider: (node) =>
     `让集群的客户端不再访问 ${node}。然后保存它的数据，并把文件复制到别处：其中可能有集群没有的写入。如果它是一台无关的服务器，请把它移到其他地址。`,
   startInClusterMode:
-    '用该节点自己的配置、nodes.conf 和数据文件启动它。如果它仍被列为主节点，只有在这些文件是最新的情况下才这样做，否则请先让副本接替。如果它已被替换，它会丢弃自己的键，因此请从复制出的文件中恢复集群缺少的数据。',
+    '用该节点自己的配置、nodes.conf 和数据文件启动它。如果它已被替换，它会丢弃自己的键，因此请从复制出的文件中恢复集群缺少的数据。',
   ruleOutMove:
     '确认没有服务器仍在使用旧 ID：运行中的用 CLUSTER MYID 查看，已停止的查看其 nodes.conf 中的 myself 行。如果有，请到此为止，等它运行后加上它的地址重新诊断。',
   findStranger: (nodeId) => `加上原为 ${nodeId} 的服务器重新诊断。处理方法取决于它还有哪些键，因此不要重置或清空它。`,

@@ -56,8 +56,7 @@ export const placementZh: Translations['placement'] = {
   downNodes: (nodes) => `已下线：${nodes}`,
   excludePartition: (domain) =>
     `请到${domain}的机器上确认节点是否仍在运行。如果在运行或无法确认，请修复网络，不要提升任何副本：它们可能仍在接受写入，而提升会丢弃这些写入。`,
-  bringBack: (domain) =>
-    `如果节点已停止，请恢复${domain}，并用原有的数据和配置文件启动节点。但磁盘上没有最新数据的主节点要保持停止：它的所有副本（包括同处一地的）都会复制它。此时请只启动其他节点，再次诊断以获得提升副本的步骤。`,
+  bringBack: (domain) => `如果节点已停止，请恢复${domain}，并用原有的数据和配置文件启动节点。`,
   addReplica: '在另一台主机上（如果使用可用区，则在另一个可用区）启动一个空服务器，并把它设为该主节点的副本。',
   addSentinels: '在别处逐个添加哨兵，直到任一主机或可用区之外的哨兵都构成多数并达到法定人数。',
   barredFirst: (replicas) =>

@@ -74,6 +74,8 @@ export const repairZh: Translations['repair'] = {
   valuesReplaced: '如果同一个键在两个节点上的值不同，迁入的值会覆盖另一个值，被覆盖的值会先保存（--replace）。',
   awayMeanwhile: (node) => `${node} 在修复期间离线，它负责的槽没有被检查。请在它恢复后再次修复。`,
   unreachablePrimaries: (_what, count) => `有 ${count} 个主节点无法连接。继续修复意味着放弃它们上面的键。`,
+  stoppedMayHaveKeys: (nodes) =>
+    `无法询问 ${nodes}，其上可能有这些槽的键。节点若在此次修复之后回归，会删除这些键。请先复制它的文件。`,
   mayBeRestarting: (nodes) => `${nodes} 刚才还有响应，现在没有了，可能正在重启。`,
   slotsOpen: (slots) => `以下槽处于迁移状态：${slots}`,
   nodesMoved: (nodes) => `位于 ${nodes} 的节点换了地址，其他节点还不知道。`,

@@ -54,7 +54,7 @@ export const sentinelRuleZh: Translations['sentinelRule'] = {
   noGoodReplicaCause:
     '哨兵会跳过无法连通的副本、replica-priority 为 0 的副本，以及在主节点故障前很久就已断开的副本。SENTINEL RESET 之后，在主节点应答前哨兵不知道任何副本。',
   allowPromotion: (node) =>
-    `否则，如果 ${node} 的键仍在且可以成为主节点，请允许其提升。哨兵会在两倍 failover-timeout 之内重试。`,
+    `如果 ${node} 拥有现存最新的数据且可以成为主节点，请允许其提升。哨兵会在两倍 failover-timeout 之内重试。`,
   reachReplicas: '如果主节点仍然下线，请使哨兵能通过 SENTINEL REPLICAS 中的地址连通副本。',
   promoteByHand: '如果都不可行，保持原主节点停止，并选定数据最新的副本。它错过的写入会丢失。',
   foreign: (node, group, upstream) => `哨兵把 ${node} 列为 ${group} 的副本，但它复制的是 ${upstream}。`,
@@ -130,7 +130,7 @@ export const sentinelRuleZh: Translations['sentinelRule'] = {
   allowCommands:
     '查看副本的 ACL LOG 和 rename-command，确认哨兵可以发送 MULTI、SLAVEOF、CONFIG REWRITE、CLIENT KILL 和 EXEC。',
   acceptStale: (duration) =>
-    `否则，调大 down-after-milliseconds，使哨兵接受连接已断开 ${duration} 的副本。主节点在此期间接受的写入会丢失。经历 TILT 模式或重启后，哨兵记录的主节点故障时间偏晚，因此也可能没有这样的写入。`,
+    `如果没有更新的数据留存，请调大 down-after-milliseconds，使哨兵接受连接已断开 ${duration} 的副本。主节点在此期间接受的写入会丢失。经历 TILT 模式或重启后，哨兵记录的主节点故障时间偏晚，因此也可能没有这样的写入。`,
   restoreDownAfter: (value) => `故障转移后，在每个哨兵上将 down-after-milliseconds 改回 ${value}。`,
   afterTilt: '如果随后没有发生故障转移，请再次运行诊断：长时间处于 TILT 模式后，哨兵会认为副本的数据已过时。',
   renamed: (commands) => `哨兵需要 ${commands}，但可能不知道重命名后的名称。`,

@@ -70,6 +70,11 @@ export const serverRuleZh: Translations['serverRule'] = {
   samePath: '同一主机上的服务器使用了相同的 dir 和文件名。只有各自挂载了独立的卷时才没有问题。',
   separateFiles:
     '逐个为它们分配独立的目录。只重启副本，且其主节点须拥有它的全部键；主节点请先故障转移，必要时新增一个副本。确认配置会使它成为副本，只带上它的 nodes.conf，并等待全量同步完成。最后一个也要迁移：虽然届时该问题已不再显示，但它的文件仍是混杂的。',
+  wouldDropFields: (nodes) => `${nodes} 下次启动时可能丢失哈希的字段。`,
+  droppedFieldsImpact: '暂无影响。启动之后，过期时间被延长或取消的字段可能丢失，副本上也是如此。',
+  expiresWhileLoading: '加载 AOF 文件时，如果字段先前的过期时间已过，Redis 会在读到之后的变更之前就删除它。',
+  rewriteBeforeRestart:
+    '没有设置可以避免这一点，因此崩溃后请检查这些哈希。每次计划内重启之前，请停止写入直到重启结束，并逐台重写该文件。',
   wouldSkipWrites: (nodes) => `${nodes} 下次启动时可能丢失事务、脚本或 SORT 的写入。`,
   hasSkippedWrites: (nodes) => `${nodes} 加载 AOF 文件时跳过了命令。`,
   skippedWritesImpact: '启动后部分键缺失或过时，副本也会随之复制。',

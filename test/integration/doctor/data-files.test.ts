@@ -1,11 +1,13 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as delay } from 'node:timers/promises'
 import { Redis } from 'ioredis'
 import { expect, it, onTestFinished } from 'vitest'
 import type { Finding } from '../../../src-main/doctor/finding.ts'
 import { applyRemedy, diagnoseLive, diagnoseText } from '../../tools/support/doctor.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { startNode } from '../../tools/support/redis-nodes.ts'
+import { expiresFields } from '../../tools/support/server-kinds.ts'
 import { temporaryFolder } from '../../unit/trib/command-line/paper-trib.ts'
 import { at, describeKinds, QUICKLY, untilInfo } from './incident-cluster.ts'
 import { follow, found, foundAlsoInText, STANDALONE, untilSynced } from './incident-servers.ts'
@@ -46,6 +48,27 @@ describeKinds((kind) => {
     await node.crash()
     expect(await (await startIn(folder, ...args)).call('dbsize')).toBe(2)
   })
+
+  it.runIf(expiresFields(kind)).each([false, true])(
+    'foresees whether a start drops a field that was made permanent (remedy applied: %s)',
+    async (isApplied) => {
+      const folder = temporaryFolder()
+      const node = await startIn(folder, '--appendonly', 'yes')
+      await node.call('hset', 'h', 'f', 1, 'g', 1)
+      await node.call(
+        'eval',
+        "redis.call('hpexpire', 'h', 500, 'FIELDS', 1, 'f') redis.call('hpersist', 'h', 'FIELDS', 1, 'f')",
+        0,
+      )
+      const finding = (await diagnoseLive([at(node)], QUICKLY)).find(({ rule }) => rule === 'aof-drops-fields')
+      if (finding && isApplied) await applyRemedy(finding)
+      await untilInfo(node, 'aof_rewrite_in_progress:0')
+      await node.crash()
+      await delay(500)
+      const restarted = await startIn(folder, '--appendonly', 'yes')
+      expect(await restarted.call('hexists', 'h', 'f')).toBe(finding && !isApplied ? 0 : 1)
+    },
+  )
 
   it('foresees whether a start skips the writes of a script or SORT, and names a user with which it does not', async () => {
     const folder = temporaryFolder()

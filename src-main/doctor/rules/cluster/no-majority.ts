@@ -12,6 +12,7 @@ import { failingSlotCount, isReportedOk, withOnlyClusterInfo } from './helpers/c
 import { type Cluster, clustersOf, gapsOf, hasMajority, isWhole } from './helpers/clusters.ts'
 import { quoteLoss, quoteSome, quoteState } from './helpers/evidence.ts'
 import { isWorking, linkDownSeconds, promotionOf, successorIn } from './helpers/members.ts'
+import { RESTART_WITH_DATA } from './helpers/saving.ts'
 
 export const noMajority: Rule = {
   name: 'no-majority',
@@ -38,7 +39,7 @@ const OUTAGE = {
   impact: clusterRuleMessages.noMajorityImpact,
   cause: clusterRuleMessages.noMajorityCause,
 } as const
-const FIRST_STEPS = [{ text: clusterRuleMessages.excludePartition }, { text: clusterRuleMessages.restartOnlyWithData }]
+const FIRST_STEPS = [{ text: clusterRuleMessages.excludePartition }, RESTART_WITH_DATA]
 
 function hasAllVoters(cluster: Cluster): boolean {
   return isWhole(cluster) || gapsOf(cluster.members.values()).length === 0

@@ -23,9 +23,9 @@ import {
   historyOf,
   successorIn,
 } from './helpers/members.ts'
-import { restartSteps } from './helpers/saving.ts'
+import { RESTART_WITH_DATA, restartSteps } from './helpers/saving.ts'
 
-const WITHOUT_DETAILS = [{ text: clusterRuleMessages.restartOnlyWithData }, { text: clusterRuleMessages.giveAllViews }]
+const WITHOUT_DETAILS = [RESTART_WITH_DATA, { text: clusterRuleMessages.giveAllViews }]
 
 export const primaryDown: Rule = {
   name: 'primary-down',
@@ -105,10 +105,7 @@ function clusterRemedy(shard: Shard, canElect: boolean): RemedyStep[] {
         ...promotionOf(successor, 'force'),
       }
     : { text: clusterRuleMessages.promoteBest, plan: { kind: 'fix' } }
-  return [
-    { text: clusterRuleMessages.restartOnlyWithData },
-    ...(canElect ? [{ ...promotion, seed: successor.address }] : []),
-  ]
+  return [RESTART_WITH_DATA, ...(canElect ? [{ ...promotion, seed: successor.address }] : [])]
 }
 
 function withoutCluster(shard: Shard, { kind, shards }: Deployment): Problem {
@@ -135,8 +132,7 @@ function withoutCluster(shard: Shard, { kind, shards }: Deployment): Problem {
 function restartOrPromote(shard: Shard, kind: Deployment['kind']): RemedyStep[] {
   const node = successorIn(shard)?.address
   // Text can name a primary without its replicas.
-  if (shard.replicas.length === 0 && shard.primary.failure === undefined)
-    return [{ text: clusterRuleMessages.restartOnlyWithData }]
+  if (shard.replicas.length === 0 && shard.primary.failure === undefined) return [RESTART_WITH_DATA]
   if (node === undefined) return restartSteps(shard)
   const promotion =
     kind === 'sentinel'
@@ -146,7 +142,7 @@ function restartOrPromote(shard: Shard, kind: Deployment['kind']): RemedyStep[] 
           commands: promotionByHand(node, shard),
           isFallback: true,
         }
-  return [{ text: clusterRuleMessages.restartOnlyWithData }, promotion]
+  return [RESTART_WITH_DATA, promotion]
 }
 
 function hasFailedSlots({ slotRanges, flags }: ClusterNodeLine): boolean {

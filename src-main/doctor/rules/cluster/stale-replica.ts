@@ -14,7 +14,7 @@ import { isReportedOk } from './helpers/cluster-info.ts'
 import { type Cluster, clustersOf, hasMajority } from './helpers/clusters.ts'
 import { quoteLoss, quoteSome } from './helpers/evidence.ts'
 import { isStale, isWorking, promotionOf, successorIn } from './helpers/members.ts'
-import { quoteKeyCount, restartSteps } from './helpers/saving.ts'
+import { RESTART_WITH_DATA, quoteKeyCount, restartSteps } from './helpers/saving.ts'
 
 /** With default settings, two elections would have been held by then. */
 const OVERDUE_MS = 120_000
@@ -82,7 +82,7 @@ function outageOf(shard: Shard, isSure: boolean, events: readonly LoggedEvent[])
     evidence: [...quoteLoss(primary), ...quoteSome(replicas, quoteAge), ...quoteSome(events, quoteEvent)],
     remedy: successor
       ? [
-          { text: clusterRuleMessages.restartOnlyWithData },
+          RESTART_WITH_DATA,
           {
             text: clusterRuleMessages.forceStale(successor.address),
             ...promotionOf(successor, 'force'),
@@ -144,6 +144,6 @@ function fromLogs(events: readonly LoggedEvent[]): Problem {
     summary: clusterRuleMessages.tooStale(shortList(nodes), true),
     impact: clusterRuleMessages.slotsFail,
     evidence: quoteSome(events, quoteEvent),
-    remedy: [{ text: clusterRuleMessages.restartOnlyWithData }, force],
+    remedy: [RESTART_WITH_DATA, force],
   }
 }

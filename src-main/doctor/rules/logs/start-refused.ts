@@ -3,11 +3,11 @@ import type { Problem } from '../../finding.ts'
 import { OTHER_FAILURES } from '../../logs/event-patterns.ts'
 import type { LogEventKind } from '../../logs/log-data.ts'
 import { type LoggedEvent, unresolvedEvents } from '../../logs/log-events.ts'
-import { clusterRuleMessages } from '../../messages/cluster.ts'
 import { logRuleMessages } from '../../messages/log-rules.ts'
 import type { Rule } from '../../rule.ts'
 import { quoteLatest } from '../server/helpers/logged.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
+import { RESTART_WITH_DATA } from '../cluster/helpers/saving.ts'
 
 const ADVICE = new Map<LogEventKind, { cause: Message; text: Message }>([
   ['config-refused', { cause: logRuleMessages.badConfig, text: logRuleMessages.correctConfig }],
@@ -51,7 +51,7 @@ function problemsAt(events: readonly LoggedEvent[]): Problem[] {
       evidence: quoteLatest(events),
       // A supervisor starts the server as soon as the fault is gone, so the warning comes first.
       remedy: [
-        ...(isSentinel ? [] : [{ text: clusterRuleMessages.restartOnlyWithData }]),
+        ...(isSentinel ? [] : [RESTART_WITH_DATA]),
         { text: isDuplicate ? logRuleMessages.removeDuplicate : text },
       ],
     },

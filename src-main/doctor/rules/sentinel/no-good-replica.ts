@@ -3,7 +3,6 @@ import { joinMessages, type Message } from '../../../shared/message.ts'
 import { numberAt } from '../../fields.ts'
 import type { Problem, RemedyStep } from '../../finding.ts'
 import { quoteEvent } from '../../logs/log-events.ts'
-import { clusterRuleMessages } from '../../messages/cluster.ts'
 import { sentinelRuleMessages } from '../../messages/sentinel.ts'
 import { addressIn } from '../../replication-members.ts'
 import type { Rule } from '../../rule.ts'
@@ -14,6 +13,7 @@ import { type Group, groupsOf, type GroupView } from './helpers/groups.ts'
 import { openOutages } from './helpers/logged.ts'
 import { changePrimary } from './helpers/monitor-anew.ts'
 import { isLinked, obstacleOf, quoteRow } from './helpers/rows.ts'
+import { RESTART_WITH_DATA } from '../cluster/helpers/saving.ts'
 
 export const noGoodReplica: Rule = {
   name: 'no-good-replica',
@@ -96,7 +96,7 @@ function problemOf(name: string, primary: string, evidence: Message[], steps?: R
     cause: sentinelRuleMessages.noGoodReplicaCause,
     evidence,
     remedy: [
-      { text: clusterRuleMessages.restartOnlyWithData },
+      RESTART_WITH_DATA,
       ...(steps ?? [{ text: sentinelRuleMessages.reachReplicas, startsServer: true }]),
       { text: joinMessages([sentinelRuleMessages.promoteByHand, ...changePrimary()]), isFallback: true },
     ],

@@ -1,4 +1,5 @@
 import type { Rule } from '../../rule.ts'
+import { aofDropsFields } from './aof-drops-fields.ts'
 import { aofSkipsWrites } from './aof-skips-writes.ts'
 import { busBuffers } from './bus-buffers.ts'
 import { busyScript } from './busy-script.ts'
@@ -21,6 +22,7 @@ import { topologyPolling } from './topology-polling.ts'
 import { writesPaused } from './writes-paused.ts'
 
 export const SERVER_RULES: readonly Rule[] = [
+  aofDropsFields,
   aofSkipsWrites,
   busBuffers,
   busyScript,

@@ -1,10 +1,10 @@
 import type { Problem } from '../../finding.ts'
 import { type LoggedEvent, unresolvedEvents } from '../../logs/log-events.ts'
-import { clusterRuleMessages } from '../../messages/cluster.ts'
 import { serverRuleMessages } from '../../messages/server.ts'
 import type { Rule } from '../../rule.ts'
 import { quoteLatest } from './helpers/logged.ts'
 import { addressesOf } from './helpers/servers.ts'
+import { RESTART_WITH_DATA } from '../cluster/helpers/saving.ts'
 
 export const serverExited: Rule = {
   name: 'server-exited',
@@ -43,7 +43,7 @@ function problemAt(node: string, events: readonly LoggedEvent[]): Problem {
     evidence: quoteLatest(events),
     // A supervisor starts it as soon as the cause is gone.
     remedy: [
-      ...((events.at(-1)!.role ?? 'primary') === 'primary' ? [{ text: clusterRuleMessages.restartOnlyWithData }] : []),
+      ...((events.at(-1)!.role ?? 'primary') === 'primary' ? [RESTART_WITH_DATA] : []),
       ...(cannotLoad
         ? [
             { text: serverRuleMessages.copyUnreadableFiles },

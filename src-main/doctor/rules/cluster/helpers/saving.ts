@@ -7,6 +7,9 @@ import { nodeList } from '../../server/helpers/node-list.ts'
 import { commandAt } from '../../server/helpers/steps.ts'
 import { holdsData, keyCountOf } from './members.ts'
 
+/** The choice between starting a stopped primary and promoting its replica. */
+export const RESTART_WITH_DATA: RemedyStep = { text: clusterRuleMessages.restartOnlyWithData }
+
 /** Comes before a step by which these nodes drop their keys. */
 export function saveSteps(members: readonly Member[]): RemedyStep[] {
   const holders = members.filter((member) => keyCountOf(member) !== 0 || holdsData(member))

@@ -22,7 +22,7 @@ export function isReplyingWith({ info, earlier }: ServerSnapshot, error: string)
 /** Of all databases. An empty keyspace has no fields, so it counts as known if the section before it is there. */
 export function keyspaceCount(
   info: Fields | undefined,
-  part: 'keys' | 'expires' | 'keys_with_volatile_items',
+  part: 'keys' | 'expires' | 'subexpiry' | 'keys_with_volatile_items',
 ): number | undefined {
   const databases = info === undefined ? [] : databaseSizesIn(info)
   if (databases.length === 0 && !info?.has('cluster_enabled')) return undefined
