@@ -245,6 +245,11 @@ export const DOCUMENTED_DIFFERENCES: readonly DocumentedDifference[] = [
     lines: [/^-Could not connect to Redis at/, /^\+\[ERR\] Node <node \d> \(<id \d>\) is marked as failed \(FAIL\)\.$/],
   },
   {
+    reason: 'Before slots are given away, the stopped nodes that may have their keys are named.',
+    where: /redis-cli\/20c/,
+    lines: [/^\+\[WARNING\] <node \d> cannot be asked, and may have the keys/],
+  },
+  {
     reason: 'The warning is the same in two lines.',
     where: /20b-fix-dead-refused$/,
     lines: [
