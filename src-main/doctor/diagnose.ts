@@ -27,7 +27,7 @@ export function diagnose(snapshot: Snapshot, rules: readonly Rule[] = RULES, log
   const conflict = found.find(({ rule }) => rule.holdsOtherRemedies)?.rule
   const findings = found.map(({ rule, problem }): Finding => {
     const steps = afterConflict(
-      afterOtherFaults(safeguards.remedyOf(problem, rule), rule, found),
+      afterOtherFaults(safeguards.remedyOf(problem, rule), { rule, problem }, found),
       problem,
       rule.holdsOtherRemedies ? undefined : conflict,
     )

@@ -173,7 +173,7 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
   excludePartition:
     'Check on their machines whether the missing primaries run. If they do, repair the network, including the bus port, and promote nothing: they may still take writes, which a takeover would discard.',
   takeOver: (primary: string, replica: string) =>
-    `Only if ${primary} has stopped, cannot come back with its data, and was not replaced elsewhere: check with DBSIZE that ${replica} has the keys, and promote it without a vote. Writes that it has not received are lost. Once there is a majority, other shards can hold elections. Run the doctor again for any that stay down.`,
+    `Only if ${primary} has stopped, cannot come back with its data, and was not replaced elsewhere: check with INFO keyspace that ${replica} has the keys, and promote it without a vote. Writes that it has not received are lost. Once there is a majority, other shards can hold elections. Run the doctor again for any that stay down.`,
   takeOverByHand:
     'Only if they have stopped and cannot come back with their data: run CLUSTER FAILOVER TAKEOVER at one replica of each, the one that has the keys and the highest offset. Writes that it has not received are lost.',
 
@@ -187,7 +187,7 @@ export const clusterRuleMessages = defineMessages('clusterRule', {
   restoreLink:
     'Find the reason for the missing link in the replica’s log. Do not force a failover to it: its data is old or missing.',
   forceStale: (node: string) =>
-    `If the primary cannot come back with its data: check with DBSIZE that ${node} has the keys, and force the failover. Writes that it has not received are lost, and the old primary drops them when it returns, so copy its data files first.`,
+    `If the primary cannot come back with its data: check with INFO keyspace that ${node} has the keys, and force the failover. Writes that it has not received are lost, and the old primary drops them when it returns, so copy its data files first.`,
   forceEmpty: (node: string) =>
     `${node} is empty. Only if the primary and its files are gone for good, run CLUSTER FAILOVER FORCE there: the slots are served again, but all their keys are lost.`,
 

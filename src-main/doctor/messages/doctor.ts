@@ -4,8 +4,10 @@ export const doctorMessages = defineMessages('doctor', {
   tooManyAddresses: (count: number) => `The servers name more than ${count} addresses, which is the doctor's limit.`,
   backUp: (scope: string) =>
     `Back up ${scope}, since a sync, a failover or a restart can replace their data. Copy each one’s data directory elsewhere, also if it is stopped. Then, one at a time and replicas first, BGSAVE each that has keys or functions, wait until that has succeeded, and keep a copy of the new file too. Never save into a file that another server uses, or without room on the disk for a second one. Do not stop a node or let it sync while its keys are in no backup. Before you restart or upgrade a primary, fail over to a synced replica, or stop its writes and back it up again. Before any start, check that the configuration names the files with the data: with appendonly yes, a server ignores its RDB file.`,
+  mayBeSplit: (nodes: string) =>
+    `Out of the doctor’s sight, ${nodes} may be a second primary, and one of the two loses its writes when they meet. Check that on each one’s machine, right before the repair. Skip the rest of this step only if each runs as a replica of your primary (ROLE), or has stopped and its log shows no promotion since it lost contact.`,
   stopWrites:
-    'Once the replicas are backed up, stop your applications’ writes, also at servers that the doctor cannot reach. Then back up each primary again, and keep both copies: roles can change during this repair, and a server that is replaced loses what it has accepted since. Resume the writes once a new run of the doctor finds one working primary for each shard and no failover under way, and you have checked that recent keys are there.',
+    'Once the replicas are backed up, stop your applications’ writes, also at servers that the doctor cannot reach. Then back up each primary again, and keep both copies: roles can change during this repair, and a server that is replaced loses what it has accepted since. Resume the writes once a new run of the doctor finds one working primary for each shard and no failover under way, and you have checked that the recent writes of every former primary are there. Restore missing ones from its backup.',
   confirmText:
     'Commands from pasted text or saved evidence are commented out. Run the doctor on the servers, or check that the server at each address still shows this evidence.',
   allDataNodes: 'all data nodes',
@@ -18,7 +20,7 @@ export const doctorMessages = defineMessages('doctor', {
     `A save is refused at ${nodes} for now. Copy the files there, and save as soon as that works again.`,
   waitForChange: 'A change of the cluster is under way, and may be the cause. Run the doctor again when it has ended.',
   otherFaultsFirst: (rules: string) =>
-    `Deal with ${rules} first, and run the doctor again. The next step starts syncs or failovers, which can lose data beside another fault.`,
+    `Deal with ${rules} first, and run the doctor again. The next step leads to syncs or failovers, which can lose data beside another fault.`,
   conflictFirst: (rule: string) =>
     `Deal with the finding ${rule} first, and run the doctor again. Until then it is not known which data the next steps would keep.`,
   lacksLaterWrites: 'Before a running primary is replaced by force, stop its writes and back it up again.',
@@ -29,7 +31,7 @@ export const doctorMessages = defineMessages('doctor', {
   mayBeReplaced: (replicas: string) =>
     `The doctor has not heard from ${replicas}. If the network is split, the sentinels on the other side may have promoted a replica, and all that the old primary accepts from now on is lost. Check that from the other side first.`,
   fenceReplaced: (nodes: string) =>
-    `Before you repair, start or reconnect ${nodes}, keep clients away from there: stop them, or block them and their open connections. A primary that has been replaced accepts writes as soon as it works again, and loses them when it becomes a replica. Let them back once a new run of the doctor finds that server working and no failover under way.`,
+    `Before you repair, start or reconnect ${nodes}, keep clients away from there: stop them, or block them and their open connections. If it runs, then back it up again. A primary that has been replaced accepts writes as soon as it works again, and loses them when it becomes a replica. Let them back once a new run of the doctor finds that server working and no failover under way.`,
   checkStillPrimary:
     'Just before the repair, check that the sentinels still name this server as the primary. If not, stop its clients first: it would lose what it accepts.',
   refuseWrites: (primary: string) =>
@@ -72,7 +74,7 @@ export const doctorMessages = defineMessages('doctor', {
   mayDropData: (settings: string) =>
     `After the next change of ${settings}, the servers may evict keys or drop messages that they keep now. Go on only if your application can bear that.`,
   copiesUnseen:
-    'This evidence does not show what the replicas hold, and an empty one that takes over empties the whole shard. Run the doctor on the servers themselves. Otherwise check DBSIZE at each replica, and copy the data files of all nodes of the shard, also of stopped ones.',
+    'This evidence does not show what the replicas hold, and an empty one that takes over empties the whole shard. Run the doctor on the servers themselves. Otherwise check INFO keyspace at each replica, and copy the data files of all nodes of the shard, also of stopped ones.',
   missedReshard: (replica: string, owners: string) =>
     `${replica} has an outdated slot table. If it takes over, it claims slots of ${owners}, whose keys there are then deleted. Restart its primary with a copy of its data files instead.`,
   copyBeforeSave:

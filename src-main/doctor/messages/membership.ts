@@ -102,7 +102,7 @@ export const membershipRuleMessages = defineMessages('membershipRule', {
   findCluster:
     'Run the doctor again, adding another node of its cluster. Until then, do not reset or flush this node or give it slots: it may have the only copy of its keys.',
   promote: (replica: string) =>
-    `Check with DBSIZE that ${replica} still has the keys, and let it take over at once. Writes that had not reached it are lost.`,
+    `Check with INFO keyspace that ${replica} still has the keys, and let it take over at once. Writes that had not reached it are lost.`,
   keepImports: (nodeId: string, marks: string) =>
     `It was importing slots, and deletes their keys at its start unless nodes.conf says so. When you edit that file in the next step, also end the line of ${nodeId} with a space and ${marks}`,
   restoreIdentity: (node: string, nodeId: string, slots: string) =>

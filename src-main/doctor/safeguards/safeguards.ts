@@ -47,7 +47,7 @@ import {
   promotedBy,
   savedBy,
 } from './step-effects.ts'
-import { hasDoubtfulRoles, mayReplacePrimary, STOP_WRITES } from './stop-writes.ts'
+import { hasDoubtfulRoles, mayReplacePrimary, STOP_WRITES, stopWritesIfSplit } from './stop-writes.ts'
 import { membersByAddress, wholeShards } from './whole-shards.ts'
 
 /** What a remedy may set off. */
@@ -78,6 +78,7 @@ export class Safeguards {
   readonly #withDiskError: readonly Member[]
   readonly #hazards: FileHazards
   readonly #hasDoubtfulRoles: boolean
+  readonly #ifSplit: readonly RemedyStep[]
 
   constructor(deployment: Deployment, hazards: FileHazards) {
     this.#hazards = hazards
@@ -89,6 +90,7 @@ export class Safeguards {
     )
     this.#shards = wholeShards(deployment)
     this.#hasDoubtfulRoles = this.#shards.some((shard) => hasDoubtfulRoles(shard, deployment.kind))
+    this.#ifSplit = stopWritesIfSplit(deployment)
     this.#shardOf = new Map(
       this.#shards.flatMap((shard) => [shard.primary, ...shard.replicas].map((member) => [member, shard])),
     )
@@ -178,7 +180,7 @@ export class Safeguards {
         ...(this.#deployment.kind === 'cluster' ? [doctorMessages.checkNodesFiles] : []),
         ...failoverCautions(this.#deployment.kind, severity),
       ]),
-      ...(mayChangeRoles ? [STOP_WRITES] : []),
+      ...(mayChangeRoles ? [STOP_WRITES] : this.#ifSplit),
     ]
   }
 

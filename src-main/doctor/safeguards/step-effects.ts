@@ -19,6 +19,10 @@ export function forcesFailover(step: RemedyStep): boolean {
   return [PROMOTION, SENTINEL_FAILOVER].some((command) => nodesSent(command, step).length > 0)
 }
 
+export function allowsElection(step: RemedyStep): boolean {
+  return [PRIORITY, /^CONFIG SET cluster-replica-no-failover no/].some((command) => nodesSent(command, step).length > 0)
+}
+
 export function changesTopology(step: RemedyStep): boolean {
   return step.plan !== undefined || nodesSent(/^(CLUSTER (?!NODES|LINKS)|CONFIG SET cluster-announce)/, step).length > 0
 }

@@ -1,7 +1,9 @@
-import type { DeploymentKind, Shard } from '../deployment.ts'
+import { joinMessages } from '../../shared/message.ts'
+import type { Deployment, DeploymentKind, Shard } from '../deployment.ts'
 import type { RemedyStep, Severity } from '../finding.ts'
 import { doctorMessages } from '../messages/doctor.ts'
 import { hasSlots, isWorking } from '../rules/cluster/helpers/members.ts'
+import { nodeList } from '../rules/server/helpers/node-list.ts'
 import { forcesFailover, isRejoin } from './step-effects.ts'
 
 /**
@@ -9,6 +11,13 @@ import { forcesFailover, isRejoin } from './step-effects.ts'
  * since the clients' load may be all that keeps a replica from copying an empty primary.
  */
 export const STOP_WRITES: RemedyStep = { text: doctorMessages.stopWrites, isRoutine: true }
+
+/** The role of a node that we cannot ask is hearsay from one side of what may be a partition. A dead replica is no reason for an outage, so the user looks. */
+export function stopWritesIfSplit({ members }: Deployment): RemedyStep[] {
+  const unseen = [...members.values()].filter(({ isDown, failure }) => isDown || failure !== undefined)
+  if (unseen.length === 0) return []
+  return [{ ...STOP_WRITES, text: joinMessages([doctorMessages.mayBeSplit(nodeList(unseen)), STOP_WRITES.text]) }]
+}
 
 /** Whether a failover may be due, or may have happened out of sight. A repair in any shard can then set off the rest. */
 export function hasDoubtfulRoles({ primary, replicas }: Shard, kind: DeploymentKind): boolean {

@@ -144,7 +144,7 @@ export const clusterRuleZh: Translations['clusterRule'] = {
   excludePartition:
     '请到失联主节点的机器上检查它们是否在运行。如果是，请修复网络（包括总线端口），不要提升任何副本：它们可能仍在接受写入，强行接管会丢弃这些写入。',
   takeOver: (primary, replica) =>
-    `仅当 ${primary} 已停止、无法带着数据恢复且未在别处被取代时：用 DBSIZE 确认 ${replica} 持有键，然后不经投票提升它。它未收到的写入会丢失。恢复多数后，其他分片可以自行选举；如果仍有分片不可用，请再次诊断。`,
+    `仅当 ${primary} 已停止、无法带着数据恢复且未在别处被取代时：用 INFO keyspace 确认 ${replica} 持有键，然后不经投票提升它。它未收到的写入会丢失。恢复多数后，其他分片可以自行选举；如果仍有分片不可用，请再次诊断。`,
   takeOverByHand:
     '仅当它们已停止且无法带着数据恢复时：在各自持有键且偏移量最大的一个副本上执行 CLUSTER FAILOVER TAKEOVER。它未收到的写入会丢失。',
 
@@ -156,7 +156,7 @@ export const clusterRuleZh: Translations['clusterRule'] = {
   keyCount: (node, count) => `${node} 有 ${count} 个键。`,
   restoreLink: '请在副本的日志中查找连接中断的原因。不要强制故障转移到它：它的数据过旧或缺失。',
   forceStale: (node) =>
-    `如果主节点无法带着数据恢复：用 DBSIZE 确认 ${node} 持有键，然后强制故障转移。它未收到的写入会丢失，旧主节点恢复时也会丢弃这些写入，因此请先复制其数据文件。`,
+    `如果主节点无法带着数据恢复：用 INFO keyspace 确认 ${node} 持有键，然后强制故障转移。它未收到的写入会丢失，旧主节点恢复时也会丢弃这些写入，因此请先复制其数据文件。`,
   forceEmpty: (node) =>
     `${node} 是空的。仅当主节点及其文件已永久丢失时，才在其上执行 CLUSTER FAILOVER FORCE：这些槽会恢复服务，但其中的键全部丢失。`,
 

@@ -82,7 +82,7 @@ export const membershipRuleZh: Translations['membershipRule'] = {
   findStranger: (nodeId) => `加上原为 ${nodeId} 的服务器重新诊断。处理方法取决于它还有哪些键，因此不要重置或清空它。`,
   promoteIfGone: '如果该服务器已不存在，请让副本接管。尚未到达副本的写入会丢失。',
   findCluster: '加上其集群中的另一个节点重新诊断。在此之前不要重置、清空该节点或给它分配槽：它的键可能是唯一的一份。',
-  promote: (replica) => `用 DBSIZE 确认 ${replica} 仍有这些键，并立即让它接管。尚未到达它的写入会丢失。`,
+  promote: (replica) => `用 INFO keyspace 确认 ${replica} 仍有这些键，并立即让它接管。尚未到达它的写入会丢失。`,
   keepImports: (nodeId, marks) =>
     `它当时正在导入槽；如果 nodes.conf 没有记录，它启动时会删除这些槽的键。下一步编辑该文件时，请同时在 ${nodeId} 所在行的末尾加上空格和 ${marks}`,
   restoreIdentity: (node, nodeId, slots) =>

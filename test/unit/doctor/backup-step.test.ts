@@ -87,3 +87,32 @@ it('puts the finding first whose remedy cannot wait for a backup', () => {
   const urgent = rule({ remedy: [send('CONFIG', 'SET', 'replica-priority', '0'), { text: 'Sync it.' }] })
   expect(textsOf([rule(), urgent]).at(-1)).toBe('Sync it.')
 })
+
+it.each([`slave,fail ${'a'.repeat(40)}`, 'master,fail -'])(
+  'has a second primary ruled out before a lost node returns: %s',
+  (role) => {
+    const view = [
+      `${'a'.repeat(40)} a:1@2 myself,master - 0 0 2 connected 0-16383`,
+      `${'b'.repeat(40)} b:1@2 ${role} 0 0 1 disconnected`,
+    ]
+    const { remedy } = findingsOf(snapshot([server('a:1', { view })])).find(({ rule }) => rule === 'node-down')
+    expect(String(remedy[1].text)).toMatch(
+      /b:1 may be a second primary.*stop your applications’ writes.*back up each primary again/,
+    )
+  },
+)
+
+it.each([
+  ['r:1', true],
+  ['p:1', false],
+])('lets a replica stand for election only after a fault at %s: %s', (node, isHeld) => {
+  const allow = rule(
+    { severity: 'error', remedy: [send('CONFIG', 'SET', 'replica-priority', '100')] },
+    { name: 'replica-not-promotable' },
+  )
+  expect(
+    textsOf([allow, rule({ nodes: [node] })])
+      .join()
+      .includes('Deal with any first'),
+  ).toBe(isHeld)
+})
