@@ -184,6 +184,8 @@ export const preflightMessages = defineMessages('preflight', {
     `      After this move ${primary} would depend on ${replica}, so repair that replica first.`,
   appliesNothing: (replica: string) =>
     `${replica} applies no writes of its primary. If it is under CLIENT PAUSE, end that with CLIENT UNPAUSE.`,
+  hasOutsideReplica: (node: string) =>
+    `A server outside the cluster replicates ${node} (see INFO replication there). It would drop all its data, and copy another shard. Back it up, and point it at a node that stays in its shard.`,
   needsNoLogin: (node: string, primary: string) =>
     `Unlike ${primary}, ${node} needs no login or no client certificate, so more clients could read the data. Give it the same protection first.`,
   aofWouldSkip: (node: string) =>

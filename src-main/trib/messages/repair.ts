@@ -25,7 +25,7 @@ export const repairMessages = defineMessages('repair', {
   replicaBack: (replica: string) =>
     `[ERR] The replica ${replica} runs, but did not answer when this repair was planned. It may have the lost primary's keys. Run fix again once it answers.`,
   revokeBeforeJoining:
-    'If the replica accepts a login that was revoked, remove that first: it could read the whole shard once the nodes are joined.',
+    'If a node accepts a login that was revoked, remove that first: it could read the whole shard once the nodes are joined.',
   primaryBack: (address: string) =>
     `*** Master ${address} is back, and this repair was planned without it. Run fix again once the other nodes have noticed it.`,
   straysUncounted: (node: string) => `Stray keys at ${node} cannot be counted until its atomic migration has ended.`,

@@ -105,6 +105,7 @@ export const stepMessages = defineMessages('step', {
   slotNotServed: (node: string, slot: number) => `${node} does not serve slot ${slot}.`,
   slotsNotBack: (slots: string, source: string, node: string) =>
     `Slots ${slots} did not go back to ${source}: ${node} serves them.`,
+  stillPaused: (node: string) => `${node} applies no writes for 10 s after its failover.`,
   recentElection: (replica: string) =>
     `${replica} may have won an election a moment ago, and can stand again only after four node timeouts.`,
   restartNow: (node: string) => `Restart ${node} now. The next step follows when it is back.`,

@@ -14,7 +14,7 @@ import { earlierEviction } from './eviction-settings.ts'
 import { refuseReplicaWithoutModules } from './module-keys.ts'
 import { replicaPersistenceWarnings } from './persistence.ts'
 import { areAlike, loadsAtReplica, payloadsOf } from './readable.ts'
-import { newLinks } from './replica-moves.ts'
+import { newLinks, outsideReplicaWarning } from './replica-moves.ts'
 import { lackOfRoomAfterSync, lackOfRoomForBacklog } from './successor.ts'
 import { weaknessesOf } from './weaker-nodes.ts'
 
@@ -54,6 +54,8 @@ export async function preflightNewReplicas(
       await refuseMissingDatabases(primary, replica)
       await refuseReplicaWithoutModules(replica, primary, preflightMessages.chooseOtherPrimary)
       if (!members.has(nodeId)) warnings.push(...(await memoryWarnings(replica, primary)))
+      const follower = kind === 'replicate' && (await outsideReplicaWarning(replica))
+      if (follower) warnings.push(follower)
       if (await canFollow(replica, primary)) {
         if (members.has(nodeId)) warnings.push(...(await weakerCopyWarnings(replica, primary, kind === 'spread')))
         continue

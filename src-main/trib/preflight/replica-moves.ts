@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import type { Message } from '../../shared/message.ts'
 import { surplusKeyCount } from '../../topology/replication/key-gap.ts'
 import { loginOutcome, loginUserOf, syncCommandsAt, type LoginFacts } from '../../topology/replication/login.ts'
 import type { LoadedNode } from '../cluster-view.ts'
@@ -60,6 +61,15 @@ function linksAfter(step: Step): PlannedLink[] {
   if (step.do === 'synced')
     return step.nodes.flatMap(({ nodeId, primaryId }) => (primaryId === null ? [] : [{ nodeId, primaryId }]))
   return movesReplica(step) ? [step] : []
+}
+
+/** A server outside the cluster follows its node into any shard. @throws TribRefusal, ConnectFailure */
+export async function outsideReplicaWarning(node: TribNode): Promise<Message | undefined> {
+  const [{ myself, lines }, info] = await Promise.all([node.view(), infoOf(node, 'replication')])
+  const members = lines.filter(({ primaryId, flags }) => primaryId === myself.nodeId && !flags.has('fail'))
+  return Number(info.get('connected_slaves')) > members.length
+    ? preflightMessages.hasOutsideReplica(node.name)
+    : undefined
 }
 
 /** A link outlives a change of the password, so one that is up proves nothing about the next. */

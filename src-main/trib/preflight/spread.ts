@@ -7,7 +7,7 @@ import { TribRefusal } from '../refusal.ts'
 import { runningImports } from '../running-imports.ts'
 import type { TribNode } from '../trib-node.ts'
 import { onlyPersistentWarning, unsavedSyncWarning } from './persistence.ts'
-import { shardsAfter } from './replica-moves.ts'
+import { outsideReplicaWarning, shardsAfter } from './replica-moves.ts'
 import { expiringFieldsWarning, vectorSetWarning } from './replication-faults.ts'
 import { differenceFrom, unreadableFacts, weaknessesOf } from './weaker-nodes.ts'
 
@@ -38,6 +38,7 @@ export async function refuseRiskySpread(
       ...(await weaknessesOf(node, primary)),
       differences.includes(undefined) ? undefined : differences[0],
       await onlyPersistentWarning(node, holders(after, former)),
+      primary === former ? undefined : await outsideReplicaWarning(node),
       await unsavedSyncWarning(node),
       takesOver ? ((await expiringFieldsWarning(node)) ?? (await vectorSetWarning(primary, signal))) : undefined,
     ])

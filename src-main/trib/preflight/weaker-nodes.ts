@@ -85,6 +85,16 @@ export async function missingLogin(node: TribNode, primary: TribNode): Promise<M
   return isExposed ? preflightMessages.needsNoLogin(node.name, primary.name) : undefined
 }
 
+/** The same among primaries. Each may have open users of its own, so only one that is open beyond another counts. @throws ConnectFailure */
+export async function missingShardLogin(primaries: readonly TribNode[]): Promise<Message | undefined> {
+  const all = await Promise.all(primaries.map(async (node) => ({ name: node.name, ...(await accessAt(node)) })))
+  for (const one of all) {
+    const closed = all.find((other) => isMoreOpen(one, other) && !isMoreOpen(other, one))
+    if (closed) return preflightMessages.needsNoLogin(one.name, closed.name)
+  }
+  return undefined
+}
+
 async function accessAt(node: TribNode): Promise<AccessFacts> {
   const [users, config] = await Promise.all([usersOf(node), settingsOf(node, ['port', 'tls-auth-clients'])])
   return users ? { users, config } : { config, answersWithoutLogin: await node.answersWithoutLogin() }

@@ -1,9 +1,9 @@
-import { replyBytes } from '../../resp/reply-value.ts'
 import { nodeTimeoutMsOf } from '../node-settings.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import { stepMessages } from '../messages/step.ts'
+import { linkAgeMsAfter } from '../replica-link.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** Servers count a shorter node timeout as this in an election. */
@@ -35,8 +35,5 @@ export async function waitOutOldVotes(
 async function leastVoteAgeMs(replica: TribNode): Promise<number | undefined> {
   const { isOurs, release } = await serverFacts(replica)
   if (isOurs || RESETS_VOTES.test(release ?? '')) return undefined
-  const info = replyBytes(await replica.send(['CLUSTER', 'INFO'])) ?? ''
-  if (!info.includes('cluster_stats_messages_auth-ack_received:')) return undefined
-  const list = await replica.send(['CLIENT', 'LIST', 'TYPE', 'master'])
-  return list.type === 'error' ? undefined : Number(/ age=(\d+) /.exec(replyBytes(list) ?? '')?.[1] ?? 0) * 1000
+  return linkAgeMsAfter('auth-ack', replica)
 }

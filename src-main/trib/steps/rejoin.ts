@@ -9,7 +9,7 @@ import { nodeTimeoutMsOf } from '../node-settings.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { JOIN_TIMEOUT_MS, waitFor } from '../operation/wait-joined.ts'
 import type { RejoinStep } from '../plan/step.ts'
-import { refuseUnfitFollowers } from '../preflight/rejoin-members.ts'
+import { refuseUnfitMembers } from '../preflight/rejoin-members.ts'
 import { refuseLossyRejoin, syncsWithData } from '../preflight/rejoin.ts'
 import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -37,7 +37,7 @@ export const rejoin: StepSpec<RejoinStep> = {
   async perform(step, context) {
     const { nodeIds, electableIds = [] } = step
     const members = await locateMembers(context)
-    await refuseUnfitFollowers(members)
+    await refuseUnfitMembers(members)
     await secureCopies(members, step, context)
     const checkFailovers = await watchFailovers(members, context)
     const electable = await context.nodes.all(electableIds)

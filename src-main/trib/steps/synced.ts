@@ -5,6 +5,7 @@ import type { SyncedStep } from '../plan/step.ts'
 import { LONG_SYNC_MS, refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import { TribRefusal } from '../refusal.ts'
 import { reachable } from '../verify/holders.ts'
+import { waitOutFailoverPause } from './failover-pause.ts'
 import { meetEverybody } from './meeting.ts'
 import { allowIfSynced } from './moved-replicas.ts'
 
@@ -56,7 +57,9 @@ async function waitForSyncs(step: SyncedStep, context: StepContext, syncTimeoutM
   const views = await reachable(context.nodes, idsOf(step))
   for (const { node, myself } of views) {
     const primary = views.find((view) => view.myself.nodeId === myself.primaryId && view.myself.role === 'primary')
-    if (primary !== undefined) await refuseUnsyncedReplica(node, primary.node, { ...context, syncTimeoutMs })
+    if (primary === undefined) continue
+    await refuseUnsyncedReplica(node, primary.node, { ...context, syncTimeoutMs })
+    await waitOutFailoverPause(node, context)
   }
 }
 

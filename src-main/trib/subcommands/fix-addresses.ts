@@ -9,7 +9,7 @@ import { withFoundNodes, type FoundNode, type SearchRequest } from '../join/node
 import { repairMessages } from '../messages/repair.ts'
 import { barWarning, endRejoin, openRejoins } from '../operation/open-rejoins.ts'
 import { refuseLoading } from '../preflight/rejoin-copies.ts'
-import { oldLoginWarnings, refuseDuplicateIds, refuseUnfitFollowers } from '../preflight/rejoin-members.ts'
+import { oldLoginWarnings, refuseDuplicateIds, refuseUnfitMembers } from '../preflight/rejoin-members.ts'
 import { refuseLossyRejoin, syncsWithData, type Risk } from '../preflight/rejoin.ts'
 import { LONG_SYNC_MS, refuseUnsyncedReplica, type SyncContext } from '../preflight/replica-sync.ts'
 import { fullNodeWarning } from '../preflight/room.ts'
@@ -84,7 +84,7 @@ export function rejoinMovedNodes(request: RejoinRequest): Promise<Rejoined> {
     refuseLoading(loading)
     const moved = changes.map(({ found }) => found)
     const loaded = [...new Map([...members, ...moved].map((one) => [one.myself.nodeId, one])).values()]
-    await refuseUnfitFollowers(loaded)
+    await refuseUnfitMembers(loaded)
     const risks = await refuseLossyRejoin(loaded, request.acceptsLoss ? 'all' : [])
     for (const risk of risks) request.onEvent({ kind: 'warning', text: warningOf(risk) })
     for (const text of [...(await fullPrimaryWarnings(loaded)), ...(await oldLoginWarnings(loaded))])

@@ -118,6 +118,8 @@ export const preflightZh: Translations['preflight'] = {
   staysInShard: (replica, primary) => `      移动之后 ${primary} 将依赖 ${replica}，请先修复该副本。`,
   appliesNothing: (replica) =>
     `${replica} 没有应用主节点的写入。如果它处于 CLIENT PAUSE 状态，请用 CLIENT UNPAUSE 解除。`,
+  hasOutsideReplica: (node) =>
+    `集群之外有服务器在复制 ${node}（见该节点的 INFO replication）。它会丢弃全部数据，转而复制另一个分片。请先备份它，并让它改为复制留在原分片的节点。`,
   needsNoLogin: (node, primary) =>
     `与 ${primary} 不同，${node} 无需登录或无需客户端证书，因此更多客户端能读取数据。请先给它同样的保护。`,
   aofWouldSkip: (node) => `${node} 的 default 用户权限不足，加载 AOF 文件时会跳过事务和脚本中的写入。`,

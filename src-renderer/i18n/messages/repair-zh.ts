@@ -20,7 +20,7 @@ export const repairZh: Translations['repair'] = {
   giveAccess: '请让 trib 能够访问它。如果它没有响应，请在节点超时之后再次修复。',
   replicaBack: (replica) =>
     `副本 ${replica} 正在运行，但制定此修复计划时没有应答。它可能持有丢失的主节点的键。请在它应答后再次运行 fix。`,
-  revokeBeforeJoining: '如果副本仍接受已撤销的凭据，请先将其移除：节点重新加入后，该凭据可以读取整个分片。',
+  revokeBeforeJoining: '如果某个节点仍接受已撤销的凭据，请先将其移除：节点重新加入后，该凭据可以读取整个分片。',
   primaryBack: (address) => `主节点 ${address} 已恢复，而此修复在规划时没有考虑它。请在其他节点发现它之后再次修复。`,
   straysUncounted: (node) => `${node} 上的原子迁移结束之前，无法统计不属于它的键。`,
   strayKeys: (node, hiddenCount) => `${node} 上有 ${hiddenCount} 个键属于不由它负责的槽。`,

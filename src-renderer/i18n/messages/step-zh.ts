@@ -78,6 +78,7 @@ export const stepZh: Translations['step'] = {
   notShutDown: (node) => `无法连接 ${node}，因此没有让它关闭。`,
   slotNotServed: (node, slot) => `${node} 没有负责槽 ${slot}。`,
   slotsNotBack: (slots, source, node) => `槽 ${slots} 没有回到 ${source}：它们由 ${node} 负责。`,
+  stillPaused: (node) => `${node} 在故障转移后的 10 秒内不会应用写入。`,
   recentElection: (replica) => `${replica} 可能刚赢得一次选举，要等四倍节点超时之后才能再次参选。`,
   restartNow: (node) => `现在请重启 ${node}。它恢复后会继续下一步。`,
   doNotRestart: (node) => `现在不要重启 ${node}。`,

@@ -35,7 +35,7 @@ describePods((story) => {
     await untilHealthy(pods)
   })
 
-  story('fix links no replica that has come back without its password', async (pods, cluster) => {
+  story('fix links no replica or shard that has come back without its password', async (pods, cluster) => {
     await moveAll(cluster, () => [])
     for (const pod of pods) await pod.call('ACL', 'SETUSER', 'admin', 'on', '>pw', '~*', '&*', '+@all')
     for (const pod of pods) await pod.call('ACL', 'SETUSER', 'ops', 'on', '>pw', '~*', '&*', '+@all', '-acl')
@@ -45,6 +45,11 @@ describePods((story) => {
         code: 1,
         text: expect.stringContaining('needs no login'),
       })
+    await pods[3].call('ACL', 'SETUSER', 'default', '>pw')
+    expect(await fix(pods, '--user', 'admin', '-a', 'pw')).toEqual({
+      code: 1,
+      text: expect.stringContaining(`${pods[0].address} needs no login`),
+    })
   })
 
   story('fix joins neither of two servers with one id', async (pods, cluster) => {

@@ -67,6 +67,35 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       expect(await primaryPorts(replicas)).toEqual(before)
     })
 
+    it('stays while a server outside the cluster replicates it', async () => {
+      const {
+        nodes,
+        replicas: [replica],
+        address,
+      } = await unspread(kind)
+      const outsider = await startNode(kind, (await freePorts(1))[0], ['--cluster-enabled', 'no'])
+      onTestFinished(() => outsider.crash())
+      await outsider.call('replicaof', replica.host, replica.port)
+      await until('it has synced', () => outsider.call('dbsize'))
+      const warning = `outside the cluster replicates ${replica.address}`
+      expect(await problems(`spread --yes ${address}`)).toContain(warning)
+      const moved = await trib(
+        { access: {} },
+        `replicate --dry-run ${address} ${await idOf(replica)} ${await idOf(nodes[2])}`,
+      )
+      expect(moved.lines.join()).toContain(warning)
+    })
+
+    it('applies writes as soon as the spread that demoted it has ended', async () => {
+      const shards = await placedCluster(kind, '24 24 34')
+      expect(await problems(`spread --yes ${shards[0][0].address}`)).toBe('')
+      for (const [at, shard] of shards.entries()) {
+        const primary = shard[(await shard[0].text('info', 'replication')).includes('role:master') ? 0 : 1]
+        await primary.call('set', 'bca'[at], 1)
+        expect(await primary.call('wait', 1, 3000)).toBe(1)
+      }
+    })
+
     it('joins no shard whose keys it would evict one day, unless that is allowed', async () => {
       const { nodes, address } = await unspread(kind)
       const path = resolve(temporaryFolder(), 'plan.json')
