@@ -1,6 +1,6 @@
 import { asciiLower } from '../shared/ascii.ts'
 import { replyBytes, replyItems } from '../resp/reply-value.ts'
-import { parseInfoFields } from '../client/replies/info.ts'
+import { callsIn, parseInfoFields } from '../client/replies/info.ts'
 import type { TribNode } from './trib-node.ts'
 
 /** The fields of INFO commandstats. Undefined if this user may not ask. @throws ConnectFailure */
@@ -8,11 +8,6 @@ export async function commandStatsOf(node: TribNode): Promise<ReadonlyMap<string
   const reply = await node.send(['INFO', 'commandstats'])
   // Modules may name their commands in upper case.
   return reply.type === 'error' ? undefined : parseInfoFields(asciiLower(replyBytes(reply) ?? ''))
-}
-
-/** @param field the value of one command's field, if it has one */
-export function callsIn(field = ''): number {
-  return Number(/^calls=(\d+)/.exec(field)?.[1] ?? 0)
 }
 
 export function successfulCallsIn(field = ''): number {

@@ -34,3 +34,8 @@ export function isSentinelInfo(info: ReadonlyMap<string, string>): boolean {
 export function infoFields(reply: RespValue | undefined): Map<string, string> {
   return parseInfoFields(replyBytes(reply) ?? '')
 }
+
+/** @param field the value of one command's field in commandstats, if it has one */
+export function callsIn(field = ''): number {
+  return Number(/^calls=(\d+)/.exec(field)?.[1] ?? 0)
+}

@@ -6,6 +6,8 @@ export const doctorMessages = defineMessages('doctor', {
     `Back up ${scope}, since a sync, a failover or a restart can replace their data. Copy each one’s data directory elsewhere, also if it is stopped. Then, one at a time and replicas first, BGSAVE each that has keys or functions, wait until that has succeeded, and keep a copy of the new file too. Never save into a file that another server uses, or without room on the disk for a second one. Do not stop a node or let it sync while its keys are in no backup. Before you restart or upgrade a primary, fail over to a synced replica, or stop its writes and back it up again. Before any start, check that the configuration names the files with the data: with appendonly yes, a server ignores its RDB file.`,
   mayBeSplit: (nodes: string) =>
     `Out of the doctor’s sight, ${nodes} may be a second primary, and one of the two loses its writes when they meet. Check that on each one’s machine, right before the repair. Skip the rest of this step only if each runs as a replica of your primary (ROLE), or has stopped and its log shows no promotion since it lost contact.`,
+  shardsUnlike: (names: string) =>
+    `The primaries differ, or could not be compared, in: ${names}. Keys that move may then be evicted, lost in a crash or open to more clients. First give each primary that gets slots the others’ version, settings and users, and a replica if they have one.`,
   stopWrites:
     'Once the replicas are backed up, stop your applications’ writes, also at servers that the doctor cannot reach. Then back up each primary again, and keep both copies: roles can change during this repair, and a server that is replaced loses what it has accepted since. Resume the writes once a new run of the doctor finds one working primary for each shard and no failover under way, and you have checked that the recent writes of every former primary are there. Restore missing ones from its backup.',
   confirmText:
@@ -82,7 +84,7 @@ export const doctorMessages = defineMessages('doctor', {
   stopSyncing: (node: string) =>
     `${node} keeps trying to sync, and drops its keys if that succeeds. So first give it a login that fails. A sync that has begun would go on: unless this node’s INFO shows loading:1, end it right afterwards with CLIENT KILL TYPE replica at its primary. Back this node up at once, and repair nothing while its primary’s INFO lists it.`,
   closeReplicaFirst: (nodes: string) =>
-    `Unlike elsewhere in the shard, no client certificate or no login is needed at ${nodes}, so more clients could read the data and masterauth there. First give it the same protection: a password or fewer rights for the default user, or client certificates on all ports. Then end its open connections with CLIENT KILL USER default. Do the same for any other user with nopass.`,
+    `Unlike at other nodes, no client certificate or no login is needed at ${nodes}, so more clients could read the data and masterauth there. First give it the same protection: a password or fewer rights for the default user, or client certificates on all ports. Then end its open connections with CLIENT KILL USER default. Do the same for any other user with nopass.`,
   makeRoomForBacklog: 'Raise its maxmemory before a replica connects, or it will evict keys or refuse writes.',
   checkNodesFiles:
     'A node that cannot write its nodes.conf exits at any change of the cluster, so CLUSTER SAVECONFIG must answer OK at each first.',

@@ -46,7 +46,10 @@ export const replicationRuleMessages = defineMessages('replicationRule', {
   barredBy: (setting: string) => `The setting ${setting} forbids the promotion.`,
   allowPromotionLater:
     'Leave the setting for now: the replica could take over at once, and writes that it lacks would be lost. Repair the primary or the link first, then run the doctor again.',
-  allowPromotion: 'Allow the promotion. If the setting is intended, keep another replica that may take over.',
+  mayBeIncomplete:
+    'The replica has evicted keys or skipped commands, so it may lack data. Skip this step only if it has had a full sync since.',
+  allowPromotion:
+    'Allow the promotion. If the setting is intended, keep another replica that may take over. If it was made because this replica’s data was in doubt, give it a full sync first: the doctor compares no values.',
   tooFewReplicas: (node: string) => `${node} refuses writes: it has too few replicas.`,
   noReplicasError: 'Writes fail with NOREPLICAS. Reads work.',
   fewerThanSetting: (count: number) =>

@@ -2,9 +2,10 @@ import { formatAddress } from '../../shared/address.ts'
 import { loginOutcome } from '../../topology/replication/login.ts'
 import { isMoreOpen } from '../../topology/replication/open-access.ts'
 import type { Deployment, Shard } from '../deployment.ts'
-import type { RemedyStep } from '../finding.ts'
+import type { RemedyPlan, RemedyStep } from '../finding.ts'
 import type { Member } from '../member.ts'
 import { doctorMessages } from '../messages/doctor.ts'
+import { hasSlots } from '../rules/cluster/helpers/members.ts'
 import { linkState, toldBy } from '../rules/replication/helpers/links.ts'
 import { passwordsOf, rulesOf, usersThatDiffer } from '../rules/replication/helpers/users.ts'
 import { nodeList, shortList } from '../rules/server/helpers/node-list.ts'
@@ -41,16 +42,23 @@ function revokedLogins(replica: ServerSnapshot, primary: ServerSnapshot): string
   })
 }
 
-/** The same for a node that a plan adds. */
-export function beforeAddingOpenNode({ plan, isFallback }: RemedyStep, { members }: Deployment): RemedyStep[] {
-  if (plan?.kind !== 'add-node') return []
-  const primary = members.get(plan.primaryId)
-  const exposed = moreOpen(
-    [...members.values()].filter((one) => one.address === formatAddress(plan)),
-    primary ? [primary] : [],
-  )
+/** The same for a node to which a plan gives keys. */
+export function beforeAddingOpenNode({ plan, isFallback }: RemedyStep, deployment: Deployment): RemedyStep[] {
+  const exposed = plan ? exposedBy(plan, deployment) : []
   if (exposed.length === 0) return []
   return [{ text: doctorMessages.closeReplicaFirst(nodeList(exposed)), needsDecision: true, isFallback }]
+}
+
+function exposedBy(plan: RemedyPlan, { members }: Deployment): Member[] {
+  const known = [...members.values()].filter(({ server }) => server?.users ?? server?.config)
+  if (plan.kind === 'rebalance') return moreOpen(known, known.filter(hasSlots))
+  if (plan.kind !== 'add-node' && plan.kind !== 'replicate') return []
+  return moreOpen(
+    known.filter(({ id, address }) =>
+      plan.kind === 'replicate' ? id === plan.nodeId : address === formatAddress(plan),
+    ),
+    known.filter(({ id }) => id === plan.primaryId),
+  )
 }
 
 function moreOpen(nodes: readonly Member[], others: readonly Member[]): Member[] {

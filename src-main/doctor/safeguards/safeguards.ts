@@ -47,6 +47,7 @@ import {
   promotedBy,
   savedBy,
 } from './step-effects.ts'
+import { beforeRebalance } from './unlike-shards.ts'
 import { hasDoubtfulRoles, mayReplacePrimary, STOP_WRITES, stopWritesIfSplit } from './stop-writes.ts'
 import { membersByAddress, wholeShards } from './whole-shards.ts'
 
@@ -130,6 +131,7 @@ export class Safeguards {
       .flatMap((step) => [
         ...this.#beforeSave(step, problem),
         ...beforeAddingOpenNode(step, this.#deployment),
+        ...beforeRebalance(step, this.#deployment),
         ...beforePersistence(step),
         ...beforeSettingChange(step, this.#byAddress),
         ...this.#withLastWrites(barringStarted(keepingFiles(step), this.#deployment)),

@@ -24,8 +24,9 @@ function hasWiderUser(one: AccessFacts, other: AccessFacts): boolean {
   )
 }
 
-/** It goes by the words of the grants, and does not compare denials. */
+/** It goes by the words of the grants and databases, and does not compare denials. */
 function grantsAll(rules: readonly string[], others: readonly string[]): boolean {
+  if (rules.some((rule) => /^(db=|resetdbs)/.test(rule) && !others.includes(rule))) return false
   return others
     .filter((rule) => /^[+~%]/.test(rule))
     .every((rule) => rules.includes(rule) || rules.includes(rule.startsWith('+') ? '+@all' : '~*'))

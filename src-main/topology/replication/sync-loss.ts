@@ -76,6 +76,15 @@ export function hasEvictedOrSkipped(info: Copy['info'] | undefined): boolean {
   return ['evicted_keys', 'unexpected_error_replies'].some((field) => Number(info?.get(field)) > 0)
 }
 
+/**
+ * What it evicted as a primary went to its replicas too. One that has never served a sync was no such primary, whatever its setting is now.
+ * @param ignoresLimit its `replica-ignore-maxmemory`
+ */
+export function hasEvictedAsReplica(info: Copy['info'] | undefined, ignoresLimit: string | undefined): boolean {
+  const hasNeverServed = ['sync_full', 'sync_partial_ok'].every((field) => info?.get(field) === '0')
+  return Number(info?.get('evicted_keys')) > 0 && (ignoresLimit === 'no' || hasNeverServed)
+}
+
 /** FLUSHALL is a write like any other, but the copy that has missed it may be the one to keep. A sync that fails empties a replica, too. */
 function mayBeFlushed(copy: Copy, other: Copy): boolean {
   const hasFlushed = copy.info.has('cmdstat_flushall') || copy.info.has('cmdstat_flushdb')

@@ -17,6 +17,7 @@ import type { NodeTimeoutStep, Step } from '../plan/step.ts'
 import { claimsOf } from '../preflight/changed-slots.ts'
 import { preflightIncoming } from '../preflight/incoming-steps.ts'
 import type { Preflight } from '../preflight/moves.ts'
+import { newOwnerWarnings } from '../preflight/new-owners.ts'
 import { preflightNewReplicas } from '../preflight/new-replicas.ts'
 import { refuseForgettingKeys } from '../preflight/open-slots.ts'
 import { refuseUnwritableNodesFiles } from '../preflight/nodes-file.ts'
@@ -286,7 +287,7 @@ async function preflightMembers(plan: OperationPlan, view: ClusterView, request:
     ...(await preflightUsers(plan, view, request)),
   ]
   await refuseUnwritableNodesFiles(plan, view.loaded, request.isDryRun)
-  for (const ask of [tooFewReplicasWarnings, leavingPersistenceWarnings, restartWarnings])
+  for (const ask of [tooFewReplicasWarnings, leavingPersistenceWarnings, restartWarnings, newOwnerWarnings])
     warnings.push(...(await ask(plan, view.loaded)))
   for (const text of warnings) request.onEvent({ kind: 'warning', text })
 }

@@ -1,7 +1,7 @@
 import { infoFields } from '../../client/replies/info.ts'
 import { least } from '../../shared/extremes.ts'
 import type { Message } from '../../shared/message.ts'
-import { MIN_BYTES_PER_KEY } from '../../topology/replication/sync-loss.ts'
+import { hasEvictedAsReplica, MIN_BYTES_PER_KEY } from '../../topology/replication/sync-loss.ts'
 import { keyCountOf } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { settingOf } from '../node-settings.ts'
@@ -153,9 +153,9 @@ export function exceedsLimit(own: Room, theirs: Room | undefined): boolean {
 
 /** Later writes create such keys again, in part, so that no count shows the loss. @throws ConnectFailure */
 export async function evictionsOf(replica: TribNode): Promise<TribRefusal | undefined> {
-  if ((await settingOf(replica, 'replica-ignore-maxmemory')) !== 'no') return undefined
-  const count = Number((await infoOf(replica, 'stats')).get('evicted_keys') ?? 0)
-  if (count === 0) return undefined
+  const info = await infoOf(replica, 'stats')
+  if (!hasEvictedAsReplica(info, await settingOf(replica, 'replica-ignore-maxmemory'))) return undefined
+  const count = Number(info.get('evicted_keys'))
   return new TribRefusal('TARGET_REFUSES', [
     preflightMessages.replicaEvicted(replica.name, count, tribMessages.resyncAdvice),
   ])

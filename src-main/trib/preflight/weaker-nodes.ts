@@ -24,7 +24,7 @@ const NEEDED_READS = [
   ['COMMAND', 'INFO', 'set'],
 ]
 /** They decide what survives a crash, which writes are accepted and replicated, and who may connect. */
-const SHARD_SETTINGS = [
+export const SHARD_SETTINGS = [
   'appendonly',
   'appendfsync',
   'no-appendfsync-on-rewrite',

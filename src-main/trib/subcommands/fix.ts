@@ -19,6 +19,7 @@ import { ownersFirst, planCoverage } from '../plan/fix/uncovered-slots.ts'
 import { rangesOf, countSlots, rangesText, slotsOf } from '../../shared/slots.ts'
 import { repairMessages } from '../messages/repair.ts'
 import type { Step } from '../plan/step.ts'
+import { weakerPrimaryIds } from '../preflight/new-owners.ts'
 import { TribRefusal, type TribRefusalCode } from '../refusal.ts'
 import { CANNOT_MOVE_ON } from '../steps/move-slots.ts'
 import { verifyingRepair } from '../verify/repair.ts'
@@ -224,6 +225,8 @@ class FixRun {
     if (holders.length > 0) onEvent({ kind: 'warning', text: repairMessages.stoppedMayHaveKeys(holders.join(', ')) })
     onEvent({ kind: 'step', text: 'Fixing slots coverage...' })
     const counts = new Map(view.loaded.map(({ myself }) => [myself.nodeId, countSlots(myself.slotRanges)]))
+    // Empty slots go to whoever has the fewest.
+    for (const nodeId of await weakerPrimaryIds(view.loaded)) counts.set(nodeId, Infinity)
     const facts = await readRepairFacts(view, slots, this.request)
     const { none, single, several } = planCoverage(facts.bySlot, counts)
     const doubted = (repairs: readonly Repair[]): Repair[] => repairs.map((repair) => withDoubts(repair, facts))

@@ -1,4 +1,4 @@
-import { callsIn } from '../command-calls.ts'
+import { callsIn } from '../../client/replies/info.ts'
 import { switchoverMessages } from '../messages/switchover.ts'
 import { settingOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'

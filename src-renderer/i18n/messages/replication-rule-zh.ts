@@ -40,7 +40,9 @@ export const replicationRuleZh: Translations['replicationRule'] = {
   barredBy: (setting) => `设置 ${setting} 禁止了提升。`,
   allowPromotionLater:
     '暂时不要更改该设置：副本可能立即接管，它所缺少的写入会丢失。请先修复主节点或复制连接，再重新诊断。',
-  allowPromotion: '允许提升。如果该设置是有意的，请保留另一个可以接替的副本。',
+  mayBeIncomplete: '该副本曾淘汰键或跳过命令，因此可能缺少数据。只有在此之后完成过全量同步，才可跳过本步骤。',
+  allowPromotion:
+    '允许提升。如果该设置是有意的，请保留另一个可以接替的副本。如果当初是因为怀疑该副本的数据才这样设置，请先对它做全量同步：诊断不比较值。',
   tooFewReplicas: (node) => `${node} 拒绝写入：副本太少。`,
   noReplicasError: '写入以 NOREPLICAS 失败。读取不受影响。',
   fewerThanSetting: (count) => `min-replicas-to-write 大于能跟上的副本数（${count}）。`,

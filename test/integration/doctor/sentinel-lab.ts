@@ -50,7 +50,13 @@ export async function startGroup(kind: RealKind, settings: LabSettings = {}) {
   onTestFinished(() => stopNodes([primary, replica]))
   await primary.call('set', 'kept', 'yes')
   await until('the replica has the key', async () => (await replica.call('get', 'kept')) === 'yes')
-  return { primary, replica, sentinels: await startSentinels(kind, primary, settings) }
+  const sentinels = await startSentinels(kind, primary, settings)
+  for (const { client } of sentinels)
+    await until(
+      'it has connected to the others',
+      async () => !String(await client.call('sentinel', 'sentinels', 'main')).includes('disconnected'),
+    )
+  return { primary, replica, sentinels }
 }
 
 export async function startSentinels(kind: RealKind, primary: TestNode, settings: LabSettings): Promise<LabSentinel[]> {

@@ -1,5 +1,5 @@
 import { surplusKeyCount } from '../../../topology/replication/key-gap.ts'
-import { hasEvictedOrSkipped } from '../../../topology/replication/sync-loss.ts'
+import { hasEvictedAsReplica, hasEvictedOrSkipped } from '../../../topology/replication/sync-loss.ts'
 import { numberAt, quoteFields } from '../../fields.ts'
 import type { Problem, RemedyStep } from '../../finding.ts'
 import { replicationRuleMessages } from '../../messages/replication.ts'
@@ -15,7 +15,7 @@ export const replicaDiverged: Rule = {
   name: 'replica-diverged',
   reference: {
     finds:
-      'A replica with a link that has failed to run its primary’s commands, or has fewer or more keys in a database than its lag explains, such as a writable replica with keys of its own. It is an error if its counters confirm that it lacks keys.',
+      'A replica with a link that has failed to run its primary’s commands, has evicted keys, or has fewer or more keys in a database than its lag explains, such as a writable replica with keys of its own. It is an error if its counters confirm that it lacks keys.',
     remedy: 'Save any keys that only it has, remove the cause, and give it a full sync.',
   },
   needs: ['INFO'],
@@ -26,6 +26,7 @@ export const replicaDiverged: Rule = {
 export function hasDiverged(link: Link): boolean {
   const { replica, primary } = link
   if (linkState(link) !== 'up') return false
+  if (hasEvictedAsReplica(replica.info, replica.config?.get('replica-ignore-maxmemory'))) return true
   return Boolean(numberAt(replica.info, SKIPPED)) || hasSurplus(primary, replica) || hasSurplus(replica, primary)
 }
 
@@ -38,9 +39,13 @@ function causeOf(link: Link): Problem['cause'] {
   return hasOwnKeys(link) ? replicationRuleMessages.writtenByClients : replicationRuleMessages.divergedEarlier
 }
 
-function hasSurplus(server: ServerSnapshot, other: ServerSnapshot): boolean {
+export function hasSurplus(server: ServerSnapshot, other: ServerSnapshot): boolean {
   const [own, theirs] = [copyAt(server), copyAt(other)]
-  return own !== undefined && theirs !== undefined && surplusKeyCount(own.info, theirs.info) > 0
+  return (
+    own !== undefined &&
+    theirs !== undefined &&
+    surplusKeyCount(own.info, theirs.info, [server.earlier?.info, other.earlier?.info]) > 0
+  )
 }
 
 function problemOf(link: Link): Problem {

@@ -1,4 +1,5 @@
-import { surplusKeyCount } from '../../../topology/replication/key-gap.ts'
+import { joinMessages } from '../../../shared/message.ts'
+import { hasEvictedOrSkipped } from '../../../topology/replication/sync-loss.ts'
 import type { Deployment, Shard } from '../../deployment.ts'
 import type { Problem } from '../../finding.ts'
 import type { Member } from '../../member.ts'
@@ -12,9 +13,14 @@ import { nodeList } from '../server/helpers/node-list.ts'
 import { addressesOf } from '../server/helpers/servers.ts'
 import { configSet, KEEP_SETTINGS } from '../server/helpers/steps.ts'
 import { toldBy } from './helpers/links.ts'
+import { hasSurplus } from './replica-diverged.ts'
 
 const IN_CLUSTER = { name: 'cluster-replica-no-failover', barring: 'yes', allowing: 'no' }
 const WITH_SENTINEL = { name: 'replica-priority', barring: '0', allowing: '100' }
+const SYNC_FIRST = {
+  text: joinMessages([replicationRuleMessages.mayBeIncomplete, replicationRuleMessages.forceFullSync]),
+  needsDecision: true,
+}
 
 export const replicaNotPromotable: Rule = {
   name: 'replica-not-promotable',
@@ -53,15 +59,15 @@ function problemOf({ primary, replicas }: Shard, { kind, sentinels }: Deployment
     remedy: mayPromoteStale
       ? [{ text: replicationRuleMessages.allowPromotionLater }]
       : [
+          ...(barred.some(({ info }) => hasEvictedOrSkipped(info)) ? [SYNC_FIRST] : []),
           { text: replicationRuleMessages.allowPromotion, commands: configSet(toChange, name, allowing) },
           KEEP_SETTINGS,
         ],
   }
 }
 
-function mayLackWrites({ info }: ServerSnapshot, primary: ServerSnapshot): boolean {
-  if (info?.get('master_link_status') === 'down') return true
-  return info !== undefined && primary.info !== undefined && surplusKeyCount(primary.info, info) > 0
+function mayLackWrites(replica: ServerSnapshot, primary: ServerSnapshot): boolean {
+  return replica.info?.get('master_link_status') === 'down' || hasSurplus(primary, replica)
 }
 
 /** As a remedy leaves one that it has barred and later promoted. */

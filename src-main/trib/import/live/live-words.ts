@@ -1,9 +1,9 @@
+import { callsIn } from '../../../client/replies/info.ts'
 import type { Bytes } from '../../../shared/bytes.ts'
 import type { Message } from '../../../shared/message.ts'
 import { plural } from '../../../shared/plural.ts'
 import { keyText } from '../../transcript/key-text.ts'
 import { durationText } from '../../transcript/lines.ts'
-import { callsIn } from '../../command-calls.ts'
 import { importMessages } from '../../messages/import.ts'
 import { tribMessages } from '../../messages/trib.ts'
 

@@ -1,5 +1,5 @@
+import { callsIn } from '../../../client/replies/info.ts'
 import { setTimeout as delay } from 'node:timers/promises'
-import { callsIn } from '../../command-calls.ts'
 import type { OperationContext } from '../../operation/operation-context.ts'
 import { TribRefusal } from '../../refusal.ts'
 import { serverFacts } from '../../../client/server-facts.ts'

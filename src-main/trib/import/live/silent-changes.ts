@@ -1,4 +1,5 @@
-import { callsIn, commandStatsOf } from '../../command-calls.ts'
+import { callsIn } from '../../../client/replies/info.ts'
+import { commandStatsOf } from '../../command-calls.ts'
 import type { TribNode } from '../../trib-node.ts'
 
 /**

@@ -15,7 +15,8 @@ export function majorityOf(total: number): number {
 /** Each sentinel has a quorum of its own, and any that is left can lead the failover. */
 export function votesWithout(domain: FailureDomain, voters: readonly (Placed & { readonly quorum?: number })[]): Votes {
   const left = voters.filter((voter) => survives(voter, domain))
-  const quorum = left.length === 0 ? 0 : least(left.map((voter) => voter.quorum ?? 0))
+  const quorums = (left.length > 0 ? left : voters).map((voter) => voter.quorum ?? 0)
+  const quorum = quorums.length === 0 ? 0 : least(quorums)
   return { total: voters.length, needed: Math.max(quorum, majorityOf(voters.length)), left: left.length }
 }
 
