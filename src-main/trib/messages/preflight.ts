@@ -273,6 +273,10 @@ export const preflightMessages = defineMessages('preflight', {
   maySkipWrites: (replica: string, primary: string) =>
     `${replica} may skip writes of ${primary}, which a failover then loses: it runs an older or another server, or has fewer cluster-databases.`,
   makeAlike: 'Give all nodes one version and the same number of databases first.',
+  evictedAlone: (replica: string, advice: string) => [
+    `[ERR] Replica ${replica} has evicted keys, unlike its master. If it was a replica then, it may not hold all the data.`,
+    `      ${advice} Or allow that with --allow-eviction.`,
+  ],
   evictsEarlier: (successor: string, primary: string) =>
     `[ERR] As a master, ${successor} would evict keys that ${primary} keeps. Give both the same maxmemory and maxmemory-policy, or add --allow-eviction.`,
   noMasterauth: (primary: string, successor: string) =>

@@ -1,5 +1,6 @@
 import { infoOf } from '../import/live/info-of.ts'
 import { preflightMessages } from '../messages/preflight.ts'
+import { tribMessages } from '../messages/trib.ts'
 import { settingOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -13,6 +14,15 @@ export async function earlierEviction(successor: TribNode, primary: TribNode): P
   const [own, theirs] = await Promise.all([evictionLimitsBytes(successor), evictionLimitsBytes(primary)])
   if (own.expiring >= theirs.expiring && own.lasting >= theirs.lasting) return undefined
   return new TribRefusal('TARGET_REFUSES', [preflightMessages.evictsEarlier(successor.name, primary.name)])
+}
+
+/** Nothing shows whether a former primary evicted before or after its demotion. That matters where the primary keeps all keys. @throws ConnectFailure */
+export async function pastEviction(successor: TribNode, primary: TribNode): Promise<TribRefusal | undefined> {
+  const [own, theirs] = await Promise.all(
+    [successor, primary].map(async (node) => Number((await infoOf(node, 'stats')).get('evicted_keys'))),
+  )
+  if (!own || theirs) return undefined
+  return new TribRefusal('TARGET_REFUSES', [preflightMessages.evictedAlone(successor.name, tribMessages.resyncAdvice)])
 }
 
 /** The memory at which it evicts keys with and without an expiry. */

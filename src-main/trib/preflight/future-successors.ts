@@ -9,7 +9,7 @@ import type { OperationPlan } from '../plan/operation-plan.ts'
 import { TribRefusal } from '../refusal.ts'
 import { readReplicaLink } from '../replica-link.ts'
 import type { TribNode } from '../trib-node.ts'
-import { earlierEviction } from './eviction-settings.ts'
+import { earlierEviction, pastEviction } from './eviction-settings.ts'
 import { shardsAfter } from './replica-moves.ts'
 import { refuseUnsyncedReplica, successorFaults } from './replica-sync.ts'
 import { replicationWarnings } from './replication-faults.ts'
@@ -78,7 +78,8 @@ async function refuseUnfitFor(
     ((await lackOfRoomAfterSync(node, primary, allowsEviction)) ??
       (await lackOfRoomForBacklog(primary, allowsEviction)))
   if (lack) throw lack
-  const eviction = !allowsEviction && (await earlierEviction(node, primary))
+  if (allowsEviction) return
+  const eviction = (await earlierEviction(node, primary)) ?? (!isNew && (await pastEviction(node, primary)))
   if (eviction) throw eviction
 }
 

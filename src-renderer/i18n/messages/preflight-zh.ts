@@ -179,6 +179,8 @@ export const preflightZh: Translations['preflight'] = {
   maySkipWrites: (replica, primary) =>
     `${replica} 可能跳过 ${primary} 的写入，故障转移后这些写入会丢失：它运行的服务器较旧或种类不同，或 cluster-databases 较少。`,
   makeAlike: '请先统一所有节点的版本和数据库数量。',
+  evictedAlone: (replica) =>
+    `副本 ${replica} 淘汰过键，而它的主节点没有。如果它当时已是副本，就可能缺少部分数据。请让它重新全量同步。`,
   evictsEarlier: (successor, primary) =>
     `${successor} 成为主节点后会淘汰 ${primary} 本会保留的键。请为两者设置相同的 maxmemory 和 maxmemory-policy，或加上 --allow-eviction。`,
   noMasterauth: (primary, successor) =>

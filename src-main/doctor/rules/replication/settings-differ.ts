@@ -42,7 +42,7 @@ export const settingsDiffer: Rule = {
   name: 'settings-differ',
   reference: {
     finds:
-      'Replicas whose settings differ from their primary’s. Weaker persistence, lower limits, and another eviction policy, timeout, coverage rule or set of keyspace events are a warning. Other differences between servers of one version are information.',
+      'Replicas whose settings differ from their primary’s. Weaker persistence, no need for a client certificate, lower limits, and another eviction policy, timeout, coverage rule or set of keyspace events are a warning. Other differences between servers of one version are information.',
     remedy: 'Give all nodes of the shard the value that is intended.',
   },
   needs: ['CONFIG GET'],
@@ -73,6 +73,8 @@ function differencesOf(link: Link): Difference[] {
 function hurts({ replica, primary, name }: Difference): boolean {
   const limitAt = ({ config }: ServerSnapshot): number => numberAt(config, name) || Infinity
   if (LIMITS.has(name)) return limitAt(replica) < limitAt(primary)
+  if (name === 'tls-auth-clients')
+    return primary.config?.get(name) === 'yes' && Boolean(numberAt(replica.config, 'tls-port'))
   const persistence = persistenceAt(primary)
   if (name === (persistence === 'AOF' ? 'appendonly' : 'save')) return isWeaker(persistenceAt(replica), persistence)
   return BEHAVIOUR.has(name)

@@ -41,6 +41,10 @@ export function planCoverage(
     entry.slots.push(slot)
     group.set(owner.nodeId, entry)
   }
+  // Each keeps its number of slots, but gets them in a row: clients fetch every range with CLUSTER SLOTS.
+  const empty = [...groups.none.values()].flatMap(({ slots }) => slots).sort((a, b) => a - b)
+  for (const [nodeId, entry] of groups.none)
+    groups.none.set(nodeId, { ...entry, slots: empty.splice(0, entry.slots.length) })
   const repairs = (group: typeof taken): Repair[] =>
     [...group.values()].map(({ fact, slots, isEmpty }) => takeRepair(fact, slots, isEmpty))
   return { none: repairs(groups.none), single: repairs(groups.single), several }

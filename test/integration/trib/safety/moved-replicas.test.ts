@@ -86,6 +86,20 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       expect(moved.lines.join()).toContain(warning)
     })
 
+    it('is not promoted by a spread if it alone has evicted keys, in whatever role', async () => {
+      const shards = await placedCluster(kind, '42 42 34')
+      for (const [first, second] of shards.slice(0, 2)) {
+        for (const setting of ['maxmemory-policy allkeys-lru', 'maxmemory 1'])
+          await atAll([first], `config set ${setting}`)
+        await until('it has evicted', async () => (await first.call('dbsize')) === 0)
+        await atAll([first], 'config set maxmemory 0')
+        expect(await problems(`failover --yes ${second.address}`)).toBe('')
+      }
+      await until('the spread is refused', async () =>
+        (await problems(`spread --dry-run ${shards[0][0].address}`)).includes('has evicted keys, unlike'),
+      )
+    })
+
     it('applies writes as soon as the spread that demoted it has ended', async () => {
       const shards = await placedCluster(kind, '24 24 34')
       expect(await problems(`spread --yes ${shards[0][0].address}`)).toBe('')
