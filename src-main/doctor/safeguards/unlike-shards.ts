@@ -11,9 +11,10 @@ import { shortList } from '../rules/server/helpers/node-list.ts'
 const COMPARED = [...SHARD_SETTINGS, 'maxmemory', 'maxmemory-policy']
 
 /** A rebalance takes all shards for interchangeable, so it waits for the user unless they are seen to be. */
-export function beforeRebalance({ plan, isFallback }: RemedyStep, { shards }: Deployment): RemedyStep[] {
+export function beforeRebalance({ plan, isFallback }: RemedyStep, { shards, source }: Deployment): RemedyStep[] {
   if (plan?.kind !== 'rebalance') return []
-  const working = shards.filter(({ primary }) => isWorking(primary))
+  // Text, and the window's quick polls, mostly lack the settings. The plan itself then warns.
+  const working = shards.filter(({ primary }) => isWorking(primary) && (source === 'live' || primary.server?.config))
   const names = new Set(working.flatMap((shard) => differencesOf(shard, working[0]!)))
   if (names.size === 0) return []
   return [{ text: doctorMessages.shardsUnlike(shortList([...names])), needsDecision: true, isFallback }]
