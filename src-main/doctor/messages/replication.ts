@@ -9,6 +9,8 @@ export const replicationRuleMessages = defineMessages('replicationRule', {
   timeoutBeforePing: 'The replica’s repl-timeout ends before the primary’s next ping.',
   outlastPings: 'Let the timeout last for several pings.',
   syncing: (replica: string, primary: string) => `${replica} is syncing from ${primary}.`,
+  syncMayBeRefused:
+    'No data has arrived. The primary may be preparing it, or may refuse the replica’s login. The primary’s INFO or the replica’s log shows which.',
   needsFullSync: 'A replica needs a full sync when it is new, or has missed more than the backlog holds.',
   loadingOwnFile: (replica: string) =>
     `${replica} is loading its own data file. Run the doctor again when that has ended.`,

@@ -7,17 +7,22 @@ import { isWorking } from '../rules/cluster/helpers/members.ts'
 import { toldBy } from '../rules/replication/helpers/links.ts'
 import { usersThatDiffer } from '../rules/replication/helpers/users.ts'
 import { shortList } from '../rules/server/helpers/node-list.ts'
+import type { ServerSnapshot } from '../snapshot.ts'
 
 const COMPARED = [...SHARD_SETTINGS, 'maxmemory', 'maxmemory-policy']
 
 /** A rebalance takes all shards for interchangeable, so it waits for the user unless they are seen to be. */
-export function beforeRebalance({ plan, isFallback }: RemedyStep, { shards, source }: Deployment): RemedyStep[] {
+export function beforeRebalance({ plan, isFallback }: RemedyStep, { shards }: Deployment): RemedyStep[] {
   if (plan?.kind !== 'rebalance') return []
   // Text, and the window's quick polls, mostly lack the settings. The plan itself then warns.
-  const working = shards.filter(({ primary }) => isWorking(primary) && (source === 'live' || primary.server?.config))
+  const working = shards.filter(({ primary }) => isWorking(primary) && wasAskedForSettings(toldBy(primary)))
   const names = new Set(working.flatMap((shard) => differencesOf(shard, working[0]!)))
   if (names.size === 0) return []
   return [{ text: doctorMessages.shardsUnlike(shortList([...names])), needsDecision: true, isFallback }]
+}
+
+function wasAskedForSettings({ config, refused }: ServerSnapshot): boolean {
+  return config !== undefined || refused?.includes('CONFIG GET') === true
 }
 
 function differencesOf(shard: Shard, other: Shard): string[] {

@@ -1,4 +1,7 @@
 import { CommandTable } from '../../client/commands/command-table.ts'
+import { fieldMap } from '../../client/commands/key-spec.ts'
+import { serverFacts } from '../../client/server-facts.ts'
+import { OWN_SETTING, SECRET_SETTING } from '../../metrics/tables/differences.ts'
 import { asciiUpper } from '../../shared/ascii.ts'
 import type { Message } from '../../shared/message.ts'
 import { wouldSkipWrites } from '../../topology/replication/aof-rights.ts'
@@ -36,6 +39,8 @@ export const SHARD_SETTINGS = [
   'min-replicas-to-write',
   'min-replicas-max-lag',
   'cluster-replica-validity-factor',
+  'cluster-node-timeout',
+  'repl-backlog-size',
   'maxclients',
   'cluster-databases',
   'cluster-require-full-coverage',
@@ -47,6 +52,10 @@ export const SHARD_SETTINGS = [
   'protected-mode',
   'tls-auth-clients',
 ]
+
+/** These name a node, are about its logs, or have checks of their own. */
+const MAY_DIFFER =
+  /^(maxmemory(-policy)?|(master|primary)user|(replica|slave)-priority|cluster-(replica|slave)-no-failover|cluster-allow-replica-migration|repl-diskless-sync-delay|tls-ca-cert-.*|proc-title-template|(sys|slow|command)?log.*|latency-.*)$/
 
 /** The ways in which a primary's data would be less safe at this node. @throws ConnectFailure */
 export async function weaknessesOf(node: TribNode, primary: TribNode): Promise<Message[]> {
@@ -70,7 +79,10 @@ export async function unreadableFacts(node: TribNode): Promise<Message | undefin
 export async function differenceFrom(other: TribNode, node: TribNode): Promise<Message | undefined> {
   // `earlierEviction` judges a node that evicts, and one without a limit refuses nothing.
   const mayRefuseWrites = (await roomAt(node))?.policy.startsWith('allkeys') === false
-  const compared = mayRefuseWrites ? [...SHARD_SETTINGS, 'maxmemory', 'maxmemory-policy'] : SHARD_SETTINGS
+  const compared = [
+    ...(await comparableSettings(node, other)),
+    ...(mayRefuseWrites ? ['maxmemory', 'maxmemory-policy'] : []),
+  ]
   const [own, theirs] = await Promise.all([settingsOf(node, compared), settingsOf(other, compared)])
   const names = compared.filter((name) => own.has(name) && theirs.has(name) && own.get(name) !== theirs.get(name))
   if (names.length > 0) return preflightMessages.settingsDiffer(node.name, other.name, names.join(', '))
@@ -118,6 +130,13 @@ async function unsharedCommand(node: TribNode, other: TribNode, names: readonly 
   const [own, theirs] = await Promise.all([lackingCommands(node, names), lackingCommands(other, names)])
   const name = names.find((one) => own.includes(one) !== theirs.includes(one))
   return name && keyText(asciiUpper(name))
+}
+
+/** Almost any setting can change what fits or when a failover comes. Only between versions, whose defaults differ, must a list do. */
+async function comparableSettings(node: TribNode, other: TribNode): Promise<string[]> {
+  if ((await serverFacts(node)).release !== (await serverFacts(other)).release) return SHARD_SETTINGS
+  const names = [...fieldMap(await node.send(['CONFIG', 'GET', '*'])).keys()]
+  return names.filter((name) => ![OWN_SETTING, SECRET_SETTING, MAY_DIFFER].some((pattern) => pattern.test(name))).sort()
 }
 
 /** COMMAND does not list a disabled command. That a node has more than the other is expected only of another build. */

@@ -8,6 +8,8 @@ export const replicationRuleZh: Translations['replicationRule'] = {
   timeoutBeforePing: '副本的 repl-timeout 在主节点下一次 ping 之前就到期了。',
   outlastPings: '让超时时间覆盖多次 ping。',
   syncing: (replica, primary) => `${replica} 正在从 ${primary} 同步。`,
+  syncMayBeRefused:
+    '尚未收到任何数据。主节点可能正在准备数据，也可能拒绝了副本的登录。主节点的 INFO 或副本的日志可以说明是哪一种。',
   needsFullSync: '新副本，或落后超过积压缓冲区容量的副本，需要全量同步。',
   loadingOwnFile: (replica) => `${replica} 正在加载自己的数据文件。请在加载结束后再次运行诊断。`,
   answersLoading: '它对大多数命令回复 LOADING。',

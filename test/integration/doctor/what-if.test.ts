@@ -75,7 +75,13 @@ describe.skipIf(cannotPlace('redis-server'))('the what-if under Sentinel', { tim
     const hit = [primary, ...sentinels.slice(0, count)]
     const hosts = new Map(hit.map(({ port }) => [`127.0.0.1:${port}`, 'machine']))
 
-    const snapshot = await liveSnapshot([`127.0.0.1:${sentinels[0].port}`], { sampleMs: 0 })
+    const snapshot = await until('the sentinels have connected to all that they list', async () => {
+      const taken = await liveSnapshot([`127.0.0.1:${sentinels[0].port}`], { sampleMs: 0 })
+      const rows = taken.servers
+        .flatMap(({ groups = [] }) => groups)
+        .flatMap((group) => [...group.sentinels, ...group.replicas])
+      return rows.every((row) => !/disconnected|s_down/.test(row.get('flags'))) && taken
+    })
     const { outage } = whatIf(deploymentOf({ ...snapshot, hosts })).failures.find(({ name }) => name === 'machine')!
     await Promise.all(hit.map(({ process }) => process.stop('SIGKILL')))
 

@@ -91,3 +91,12 @@ it('names a revoked login beside a replica that needs none', () => {
   const texts = findingsOf(snapshot(servers)).flatMap(({ remedy }) => remedy.map(({ text }) => english(text)))
   expect(texts.join()).toMatch(/no login is needed at b:1,.*At c:1, these users/)
 })
+
+it.each([
+  [0, 'warning'],
+  [1, 'info'],
+])('rates a sync with %i bytes, whose login may be refused, as %s', (bytes, severity) => {
+  const info = { ...REPLICA, master_sync_in_progress: 1, master_sync_read_bytes: bytes }
+  const findings = findingsOf({ ...snapshot([server('b:1', { info })]), source: 'text' })
+  expect(findings.find(({ rule }) => rule === 'replica-link-down').severity).toBe(severity)
+})

@@ -24,7 +24,7 @@ export const replicaLinkDown: Rule = {
   name: 'replica-link-down',
   reference: {
     finds:
-      'A replica without a link to its primary. While it syncs, loads its own file, or has only just lost the link, this is only information, unless it has keys and its primary has none. In a log alone, a failure with no sync after it is a warning, and three failed connections are an error.',
+      'A replica without a link to its primary. While it syncs, loads its own file, or has only just lost the link, this is only information, unless it has keys and its primary has none, or no data has arrived and the primary’s INFO is missing. In a log alone, a failure with no sync after it is a warning, and three failed connections are an error.',
     remedy: 'That of its cause, if another rule finds one. Otherwise the replica’s log has the reason.',
   },
   needs: ['INFO'],
@@ -81,6 +81,7 @@ function problemOf(link: Link): Problem {
       summary: replicationRuleMessages.syncing(replica, primary),
       cause: replicationRuleMessages.needsFullSync,
       remedy: [],
+      ...(mayBeRefused(link) && { severity: 'warning', cause: replicationRuleMessages.syncMayBeRefused }),
     }
   if (state === 'loading')
     return {
@@ -119,4 +120,9 @@ function repairOf(link: Link): Pick<Problem, 'cause' | 'remedy'> {
     cause: lacksTls ? replicationRuleMessages.primaryNeedsTls : replicationRuleMessages.unreachableOrRefused,
     remedy: [...beforeSync([link]), ...repair],
   }
+}
+
+/** Valkey 9 shows a sync in progress for as long as it is turned away. */
+function mayBeRefused({ replica: { info }, primary }: Link): boolean {
+  return primary.info === undefined && info?.get('master_sync_read_bytes') === '0' && info.get('loading') !== '1'
 }

@@ -100,6 +100,16 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
       )
     })
 
+    it('stays if a setting makes it unlike the nodes of its new shard', async () => {
+      const { nodes, address } = await unspread(kind)
+      for (const name of ['repl-backlog-size', 'cluster-node-timeout', 'hash-max-ziplist-entries']) {
+        await atAll(nodes.slice(0, 2), `config set ${name} 60000`)
+        expect(await problems(`spread --dry-run ${address}`)).toContain(name)
+        await atAll(nodes, `config set ${name} 60000`)
+      }
+      expect(await problems(`spread --dry-run ${address}`)).toBe('')
+    })
+
     it('applies writes as soon as the spread that demoted it has ended', async () => {
       const shards = await placedCluster(kind, '24 24 34')
       expect(await problems(`spread --yes ${shards[0][0].address}`)).toBe('')
@@ -153,9 +163,9 @@ for (const kind of variants(['redis-server', 'redis-6.2', 'redis-8.8', 'valkey-9
         'cluster-allow-replica-migration': 'no',
         maxmemory: '50mb',
         'maxmemory-policy': 'volatile-lru',
+        'repl-backlog-size': '50mb',
       }
       const [[bare], [, spare]] = await placedCluster(kind, '2 342 43', settings)
-      await bare.call('config', 'set', 'repl-backlog-size', '50mb')
       for (const line of [
         `spread ${bare.address}`,
         `replicate ${bare.address} ${await idOf(spare)} ${await idOf(bare)}`,
