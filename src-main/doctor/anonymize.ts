@@ -1,5 +1,5 @@
 import { isIP, isIPv6 } from 'node:net'
-import { OWN_SETTING } from '../metrics/tables/differences.ts'
+import { OWN_SETTING } from '../shared/setting-kinds.ts'
 import { isLoopback, parseAddress } from '../shared/address.ts'
 import { refusalBy } from './refusal.ts'
 import { mentionsBy } from './replication-members.ts'

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { SECRET_SETTING } from '../metrics/tables/differences.ts'
+import { SECRET_SETTING } from '../shared/setting-kinds.ts'
 import type { Fields } from './snapshot.ts'
 
 const PATTERN = /(?<=[~&])(?!\*\)?( |$)|__sentinel__:)[^ ]+/

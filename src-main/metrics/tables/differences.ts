@@ -1,5 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Bytes } from '../../shared/bytes.ts'
+import { OWN_SETTING, SECRET_SETTING } from '../../shared/setting-kinds.ts'
 import { shortText, wholeLetters } from '../asking.ts'
 import type { NodeSetup, Things } from './node-setup.ts'
 import type { Difference, DifferenceArea, Differences, NodeReport, ValueGroup } from './table-data.ts'
@@ -8,36 +9,6 @@ import type { Difference, DifferenceArea, Differences, NodeReport, ValueGroup } 
 
 const AREAS: readonly DifferenceArea[] = ['version', 'config', 'user', 'password', 'function', 'module']
 const NATURES: readonly Difference['nature'][] = ['differs', 'partial', 'own']
-/** Errs on the side of hiding, because modules bring settings of their own. */
-export const SECRET_SETTING = /pass|secret|token|credential|hash-seed|(?:api|access|private)[-_.]?key|auth(?!-clients)/i
-/** Addresses, ports, files and places in the cluster. */
-export const OWN_SETTING = new RegExp(
-  `^(?:${[
-    'port',
-    'tls-port',
-    'cluster-port',
-    'rdma-port',
-    'bind',
-    'bind-source-addr',
-    'rdma-bind',
-    'unixsocket',
-    'dir',
-    'dbfilename',
-    'appendfilename',
-    'appenddirname',
-    'logfile',
-    'pidfile',
-    'aclfile',
-    'cluster-config-file',
-    'tls-(?:client-)?(?:cert|key)-file',
-    '(?:cluster|replica|slave)-announce-.*',
-    'replicaof',
-    'slaveof',
-    'syslog-ident',
-    'availability-zone',
-    '.*[-_]cpulist',
-  ].join('|')})$`,
-)
 const MAX_GROUPS = 5000
 const VALUES_A_TURN = 20_000
 /** Of a long value, this much is shown before the place where it differs. */

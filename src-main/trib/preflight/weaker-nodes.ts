@@ -1,7 +1,7 @@
 import { CommandTable } from '../../client/commands/command-table.ts'
 import { fieldMap } from '../../client/commands/key-spec.ts'
 import { serverFacts } from '../../client/server-facts.ts'
-import { OWN_SETTING, SECRET_SETTING } from '../../metrics/tables/differences.ts'
+import { OWN_SETTING, SECRET_SETTING } from '../../shared/setting-kinds.ts'
 import { asciiUpper } from '../../shared/ascii.ts'
 import type { Message } from '../../shared/message.ts'
 import { wouldSkipWrites } from '../../topology/replication/aof-rights.ts'

@@ -1,5 +1,5 @@
 import { releaseOf } from '../../../client/server-facts.ts'
-import { OWN_SETTING, SECRET_SETTING } from '../../../metrics/tables/differences.ts'
+import { OWN_SETTING, SECRET_SETTING } from '../../../shared/setting-kinds.ts'
 import { isWeaker } from '../../../trib/preflight/persistence.ts'
 import { numberAt, quoteFields } from '../../fields.ts'
 import type { Problem, RemedyStep } from '../../finding.ts'

@@ -1,5 +1,5 @@
 import { isSentinelInfo } from '../../../client/replies/info.ts'
-import { SECRET_SETTING } from '../../../metrics/tables/differences.ts'
+import { SECRET_SETTING } from '../../../shared/setting-kinds.ts'
 import { anyOf } from '../../../shared/text-patterns.ts'
 import { numberAt } from '../../fields.ts'
 import type { Fields } from '../../snapshot.ts'
