@@ -98,7 +98,7 @@ export async function skippedCommands(replica: TribNode): Promise<Message | unde
   return count === 0 ? undefined : tribMessages.replicaDiverged(replica.name, count)
 }
 
-/** The age of a replica's link, in whole seconds. Undefined if it has never got this message on the bus, or doesn't tell. @throws ConnectFailure */
+/** The age of a replica's link, precise to a second. Undefined if it has never got this message on the bus, or doesn't tell. @throws ConnectFailure */
 export async function linkAgeMsAfter(message: 'auth-ack' | 'mfstart', replica: TribNode): Promise<number | undefined> {
   const info = replyBytes(await replica.send(['CLUSTER', 'INFO'])) ?? ''
   if (!info.includes(`cluster_stats_messages_${message}_received:`)) return undefined

@@ -12,7 +12,7 @@ import { forcesFailover, isRejoin } from './step-effects.ts'
  */
 export const STOP_WRITES: RemedyStep = { text: doctorMessages.stopWrites, isRoutine: true }
 
-/** The role of a node that we cannot ask is hearsay from one side of what may be a partition. A dead replica is no reason for an outage, so the user looks. */
+/** A node that we cannot ask may be a primary behind a partition. A dead replica is no reason to stop the writes, so the user checks. */
 export function stopWritesIfSplit({ members }: Deployment): RemedyStep[] {
   const unseen = [...members.values()].filter(({ isDown, failure }) => isDown || failure !== undefined)
   if (unseen.length === 0) return []

@@ -26,10 +26,21 @@ function hasWiderUser(one: AccessFacts, other: AccessFacts): boolean {
 
 /** It goes by the words of the grants and databases, and does not compare denials. */
 function grantsAll(rules: readonly string[], others: readonly string[]): boolean {
-  if (rules.some((rule) => /^(db=|resetdbs)/.test(rule) && !others.includes(rule))) return false
+  const granted = databasesIn(rules)
+  if (granted && !databasesIn(others)?.every((db) => granted.includes(db))) return false
   return others
     .filter((rule) => /^[+~%]/.test(rule))
     .every((rule) => rules.includes(rule) || rules.includes(rule.startsWith('+') ? '+@all' : '~*'))
+}
+
+/** Undefined for all of them. */
+function databasesIn(rules: readonly string[]): string[] | undefined {
+  return rules.includes('resetdbs')
+    ? []
+    : rules
+        .find((rule) => rule.startsWith('db='))
+        ?.slice('db='.length)
+        .split(',')
 }
 
 function needsCertificate({ config }: AccessFacts): boolean | undefined {

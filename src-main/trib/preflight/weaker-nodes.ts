@@ -132,11 +132,15 @@ async function unsharedCommand(node: TribNode, other: TribNode, names: readonly 
   return name && keyText(asciiUpper(name))
 }
 
-/** Almost any setting can change what fits or when a failover comes. Only between versions, whose defaults differ, must a list do. */
+/** Almost any setting can change what fits or when a failover comes. Versions have different defaults, so between them only the listed ones count. */
 async function comparableSettings(node: TribNode, other: TribNode): Promise<string[]> {
   if ((await serverFacts(node)).release !== (await serverFacts(other)).release) return SHARD_SETTINGS
   const names = [...fieldMap(await node.send(['CONFIG', 'GET', '*'])).keys()]
-  return names.filter((name) => ![OWN_SETTING, SECRET_SETTING, MAY_DIFFER].some((pattern) => pattern.test(name))).sort()
+  const shared = names.filter(
+    (name) => ![OWN_SETTING, SECRET_SETTING, MAY_DIFFER].some((pattern) => pattern.test(name)),
+  )
+  // A pattern matches no hidden setting.
+  return [...new Set([...SHARD_SETTINGS, ...shared.sort()])]
 }
 
 /** COMMAND does not list a disabled command. That a node has more than the other is expected only of another build. */

@@ -45,6 +45,7 @@ it('copies no user down a chain of replicas', () => {
 it.each([
   [{ default: OPEN }, { default: 'on nopass ~* +@read' }],
   [{ default: OPEN }, { default: `${OPEN} db=0` }],
+  [{ default: `${OPEN} db=0,1` }, { default: `${OPEN} db=0` }],
   [{ default: 'on nopass ~* +get' }, { default: 'on nopass ~public:* +get' }],
   [
     { default: 'off', app: OPEN },
