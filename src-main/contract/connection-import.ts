@@ -10,10 +10,10 @@ export interface ImportRow {
   /** The name under which it would be saved; for an entry without one, where it stands in the file. */
   readonly name: Message
   /**
-   * new: it is added. secrets: it is saved already, and gets the passwords that it lacks. duplicate: nothing changes.
+   * new: it is added. duplicate: nothing changes.
    * refused: it can't be read, or would be less safe here than it was.
    */
-  readonly verdict: 'new' | 'secrets' | 'duplicate' | 'refused'
+  readonly verdict: 'new' | 'duplicate' | 'refused'
   readonly group: string | undefined
   readonly environment: Environment
   /** Its addresses, and what lies on the way. */
@@ -35,8 +35,6 @@ export interface ImportPreview {
 export interface ImportOutcome {
   /** Connections that were added. */
   readonly count: number
-  /** Saved connections that got their passwords. */
-  readonly completedCount: number
   /** Duplicates, refused entries, and those that the user left out. */
   readonly skippedCount: number
 }

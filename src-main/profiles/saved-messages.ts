@@ -51,7 +51,6 @@ export const savedMessages = defineMessages('saved', {
   sameAs: (name: string) => `It has the same settings as ${name}.`,
   passwordsUnused: 'The passwords of this entry are not used, even if they differ.',
   duplicate: (name: string) => `The same as ${name}, which stays as it is.`,
-  completes: (name: string) => `Saved already as ${name}, but without passwords. Only those are added.`,
   secretsToKeychain: (names: string) => `Kept in the system’s keychain: ${names}.`,
   secretsToSession: (names: string) => `Kept only until Slotscope ends, because there is no keychain: ${names}.`,
   secretsNotKept: (names: string) => `Not saved, because a shell cannot write to the app’s keychain: ${names}.`,

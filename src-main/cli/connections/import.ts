@@ -16,7 +16,6 @@ export interface ImportOptions {
 
 const VERDICTS: Readonly<Record<ImportRow['verdict'], string>> = {
   new: 'new      ',
-  secrets: 'passwords',
   duplicate: 'duplicate',
   refused: 'REFUSED  ',
 }
@@ -64,7 +63,7 @@ function previewLines({ source, rows, notes }: ImportPreview): string[] {
     ...notes.map(english),
     ...(warns(savedMessages.secretsNotKept)
       ? [
-          'To keep the passwords, import this file in the window, now or later. A shell asks for them, or takes REDISCLI_AUTH.',
+          'To keep the passwords, import this file in the window instead, or enter them there. A shell asks for them, or takes REDISCLI_AUTH.',
         ]
       : []),
     ...(warns(savedMessages.needsAcceptance) ? ['To read and accept a login: slotscope connections accept NAME'] : []),

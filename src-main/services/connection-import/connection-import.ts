@@ -24,14 +24,7 @@ export async function prepareImport(
 ): Promise<PreparedImport> {
   const file = readConnectionFile(bytes)
   const saved = store.list()
-  const idsWithoutSecrets = new Set<string>()
-  for (const { profileId } of saved)
-    if ((await secrets?.whereKept(profileId)) === 'none') idsWithoutSecrets.add(profileId)
-  const place = { saved, files: store.importedFiles, idsWithoutSecrets }
-  let plan = planImport(file, { ...place, keeping: 'none' })
-  // Asking the keychain may make the system ask the user, so only if there is something to keep.
-  if (secrets !== undefined && plan.rows.some(({ found }) => hasSecrets(found?.secrets ?? {})))
-    plan = planImport(file, { ...place, keeping: await secrets.keeping() })
+  const plan = await planImport(file, { saved, files: store.importedFiles, secrets })
   const digest = createHash('sha256').update(JSON.stringify(plan.preview)).digest('hex')
   return {
     preview: { ...plan.preview, digest },
@@ -45,17 +38,16 @@ async function save(
   { saved, store, secrets }: { saved: readonly SavedProfile[]; store: ProfileStore; secrets: SecretStore | undefined },
 ): Promise<ImportOutcome> {
   // Ids from another machine are never taken: one could be that of a different connection here, with its secrets.
-  const taken = rows
-    .filter(({ found }, index) => found !== undefined && !leftOut.includes(index))
-    .map((row) => ({ ...row, profileId: row.profileId ?? randomUUID() }))
-  const added = taken.flatMap(({ profile, profileId }) => (profile === undefined ? [] : [{ ...profile, profileId }]))
+  const taken = rows.flatMap(({ profile, found }, index) =>
+    profile === undefined || leftOut.includes(index) ? [] : { profile, found, profileId: randomUUID() },
+  )
   if (taken.length > 0)
     store.change((profiles) => {
       if (profiles !== saved) throw new AppError(savedMessages.changedSincePreview)
       for (const { text } of taken.flatMap(({ found }) => found?.inlineFiles ?? [])) store.importedFiles.write(text)
-      return [...profiles, ...added]
+      return [...profiles, ...taken.map(({ profile, profileId }) => ({ ...profile, profileId }))]
     })
   for (const { profileId, found } of taken)
     if (found?.secrets !== undefined && hasSecrets(found.secrets)) await secrets?.save(profileId, found.secrets)
-  return { count: added.length, completedCount: taken.length - added.length, skippedCount: rows.length - taken.length }
+  return { count: taken.length, skippedCount: rows.length - taken.length }
 }

@@ -6,8 +6,9 @@ import { needsAcceptance } from '../../profiles/acceptance.ts'
 import type { SecretKeeping } from '../../profiles/connection-data.ts'
 import { filesOfProfile, type ImportedFiles } from '../../profiles/imported-files.ts'
 import { nameOfProfile, placeOfProfile, settingsOfProfile } from '../../profiles/profile-facts.ts'
-import type { ConnectionProfile, ConnectionSecrets } from '../../profiles/profile.ts'
+import type { ConnectionProfile, ConnectionSecrets, SavedProfile } from '../../profiles/profile.ts'
 import { savedMessages } from '../../profiles/saved-messages.ts'
+import type { SecretStore } from '../../profiles/secret-store.ts'
 import { joinMessages, type Message } from '../../shared/message.ts'
 import { hasSecrets } from '../connection-draft.ts'
 import { checkedProfile, oneLine } from './checked-profile.ts'
@@ -23,24 +24,20 @@ const SECRET_NAMES: Readonly<Record<keyof ConnectionSecrets, Message>> = {
   proxyPassword: savedMessages.proxyPassword,
 }
 
-type Known = ConnectionProfile & { readonly profileId?: string }
+const SECRET_FIELDS = Object.keys(SECRET_NAMES) as (keyof ConnectionSecrets)[]
 
 /** Where an import goes. */
 export interface ImportPlace {
-  readonly saved: readonly Known[]
+  readonly saved: readonly SavedProfile[]
+  /** Undefined in a shell. */
+  readonly secrets: Pick<SecretStore, 'load' | 'keeping'> | undefined
   readonly files: ImportedFiles
-  /** 'none' in a shell. */
-  readonly keeping: SecretKeeping | 'none'
-  /** The saved connections that have no secrets, and may get them from the file. */
-  readonly idsWithoutSecrets: ReadonlySet<string>
 }
 
 export interface PlannedRow {
   readonly row: ImportRow
   /** To be added. */
   readonly profile?: ConnectionProfile
-  /** The saved connection that gets the secrets instead. */
-  readonly profileId?: string
   readonly found?: Found
 }
 
@@ -50,12 +47,12 @@ export interface ImportPlan {
 }
 
 /** Decides what becomes of each entry. Nothing is written. */
-export function planImport({ source, entries }: ConnectionFile, place: ImportPlace): ImportPlan {
+export async function planImport({ source, entries }: ConnectionFile, place: ImportPlace): Promise<ImportPlan> {
   const read = entries.map((entry) => readEntry(entry, place))
-  const planner = new Planner(
-    place,
-    read.flatMap((each) => ('row' in each ? [] : each)),
-  )
+  const withSecrets = read.flatMap((each) => ('row' in each || !hasSecrets(each.found.secrets ?? {}) ? [] : each))
+  // Asking the keychain may make the system ask the user, so only if there is something to keep.
+  const keeping = withSecrets.length === 0 ? undefined : await place.secrets?.keeping()
+  const planner = new Planner(place, keeping, await savedSecretsKeys(withSecrets, place))
   const rows = read.map((each) => ('row' in each ? each : planner.plan(each)))
   const bookkeeping = [...new Set(rows.flatMap(({ found }) => found?.bookkeeping ?? []))]
   const notes = bookkeeping.length === 0 ? [] : [savedMessages.bookkeeping(bookkeeping.join(', '))]
@@ -74,7 +71,7 @@ interface ReadEntry {
 function readEntry(entry: FileEntry, { files }: ImportPlace): ReadEntry | PlannedRow {
   try {
     const found = entry.read((text) => files.pathOf(text))
-    return { found, ...checkedProfile(found), secretsKey: JSON.stringify(found.secrets ?? {}) }
+    return { found, ...checkedProfile(found), secretsKey: secretsKeyOf(found.secrets ?? {}) }
   } catch (error) {
     if (!(error instanceof EntryRefusal)) throw error
     const blank = { group: undefined, environment: 'none', facts: [], notes: [] } as const
@@ -82,9 +79,22 @@ function readEntry(entry: FileEntry, { files }: ImportPlace): ReadEntry | Planne
   }
 }
 
+/** Of the saved connections that have the settings of one of these entries. */
+async function savedSecretsKeys(
+  entries: readonly ReadEntry[],
+  { saved, secrets }: ImportPlace,
+): Promise<Map<ConnectionProfile, string>> {
+  const wanted = new Set(entries.map(({ profile }) => settingsKey(profile)))
+  const keys = new Map<ConnectionProfile, string>()
+  for (const profile of saved)
+    if (secrets !== undefined && wanted.has(settingsKey(profile)))
+      keys.set(profile, secretsKeyOf(await secrets.load(profile.profileId)))
+  return keys
+}
+
 /** The names of the secrets that are given. */
 export function namesOfSecrets(secrets: ConnectionSecrets): Message {
-  const given = (Object.keys(SECRET_NAMES) as (keyof ConnectionSecrets)[]).filter((name) => secrets[name] !== undefined)
+  const given = SECRET_FIELDS.filter((name) => secrets[name] !== undefined)
   return joinMessages(
     given.map((name) => SECRET_NAMES[name]),
     ', ',
@@ -95,14 +105,18 @@ class Planner {
   readonly #place: ImportPlace
   /** These two also hold the entries that were planned before. */
   readonly #names = new Set<string>()
-  readonly #bySettings = new Map<string, Known[]>()
-  /** Those of the file, by their settings. */
-  readonly #entries: ReadonlyMap<string, readonly ReadEntry[]>
-  readonly #madeFrom = new Map<Known, ReadEntry>()
-  readonly #completed = new Set<string>()
+  readonly #bySettings = new Map<string, ConnectionProfile[]>()
+  readonly #keeping: SecretKeeping | undefined
+  readonly #savedKeys: ReadonlyMap<ConnectionProfile, string>
+  readonly #plannedKeys = new Map<ConnectionProfile, string>()
 
-  constructor(place: ImportPlace, entries: readonly ReadEntry[]) {
-    this.#entries = Map.groupBy(entries, ({ profile }) => settingsKey(profile))
+  constructor(
+    place: ImportPlace,
+    keeping: SecretKeeping | undefined,
+    savedKeys: ReadonlyMap<ConnectionProfile, string>,
+  ) {
+    this.#keeping = keeping
+    this.#savedKeys = savedKeys
     this.#place = place
     for (const profile of place.saved) this.#note(profile)
   }
@@ -111,8 +125,8 @@ class Planner {
     const { found, profile: read, warnings } = entry
     const name = nameOfProfile(read)
     const alike = this.#bySettings.get(settingsKey(read)) ?? []
-    const twin = alike.find(this.#twinTest(entry, alike))
-    if (twin !== undefined) return this.#planTwin(found, twin, warnings)
+    const twin = alike.find((known) => this.#isTwin(entry, known))
+    if (twin !== undefined) return this.#planTwin(entry, twin)
     const isTaken = this.#names.has(name)
     const profile = {
       ...read,
@@ -120,7 +134,7 @@ class Planner {
       awaitsAcceptance: needsAcceptance(read) || undefined,
     }
     this.#note(profile)
-    this.#madeFrom.set(profile, entry)
+    this.#plannedKeys.set(profile, entry.secretsKey)
     const secrets = this.#secretsFate(found)
     const row: ImportRow = {
       ...headOf(profile),
@@ -143,51 +157,28 @@ class Planner {
     return { row, profile, found }
   }
 
-  /**
-   * The password alone may choose the user or the keys, as on Kvrocks. Where entries or saved connections differ in nothing else, they
-   * are paired only by names that tell them all apart.
-   */
-  #twinTest({ found, profile, secretsKey }: ReadEntry, alike: readonly Known[]): (known: Known) => boolean {
-    const name = nameOfProfile(profile)
-    if (!hasSecrets(found.secrets ?? {}))
-      return (known) => profile.name === undefined || isNamedAfter(nameOfProfile(known), name)
-    const entries = this.#entries.get(settingsKey(profile))!.filter((other) => other.profile.group === profile.group)
-    const rivals = entries.filter((other) => other.secretsKey !== secretsKey)
-    const fitting = alike.filter(
-      (known) =>
-        !this.#madeFrom.has(known) && known.group === profile.group && isNamedAfter(nameOfProfile(known), name),
+  /** The password alone may choose the user or the keys, as on Kvrocks, so an entry that brings another one is another connection. */
+  #isTwin({ found, profile, secretsKey }: ReadEntry, known: ConnectionProfile): boolean {
+    const knownKey =
+      this.#plannedKeys.get(known) ?? (hasSecrets(found.secrets ?? {}) ? this.#savedKeys.get(known) : undefined)
+    return (
+      (knownKey ?? secretsKey) === secretsKey &&
+      (profile.name === undefined || isNamedAfter(nameOfProfile(known), profile.name))
     )
-    const isNamedIn = (some: readonly ReadEntry[], wanted: string): boolean =>
-      some.some((other) => nameOfProfile(other.profile) === wanted)
-    const isOnlyPair = rivals.length === 0 && fitting.length === 1 && this.#names.has(name)
-    const isToldByName = !isNamedIn(rivals, name) && fitting.every((known) => isNamedIn(entries, nameOfProfile(known)))
-    return (known) => {
-      const maker = this.#madeFrom.get(known)
-      if (maker !== undefined) return maker.secretsKey === secretsKey && isNamedAfter(nameOfProfile(known), name)
-      return isOnlyPair
-        ? known === fitting[0]
-        : isToldByName && fitting.includes(known) && nameOfProfile(known) === name
-    }
   }
 
-  #planTwin(found: Found, twin: Known, warnings: readonly Message[]): PlannedRow {
-    const { profileId = '' } = twin
-    const [head, name] = [headOf(twin), nameOfProfile(twin)]
-    const lacksSecrets = this.#place.idsWithoutSecrets.has(profileId) && !this.#completed.has(profileId)
-    const bringsSecrets = hasSecrets(found.secrets ?? {})
-    if (!lacksSecrets || !bringsSecrets) {
-      const notes = [savedMessages.duplicate(name), ...(bringsSecrets ? [savedMessages.passwordsUnused] : [])]
-      return { row: { ...head, verdict: 'duplicate', warnings, notes } }
-    }
-    this.#completed.add(profileId)
-    const secrets = this.#secretsFate(found)
-    const notes = [savedMessages.completes(name), ...secrets.notes]
-    return { row: { ...head, verdict: 'secrets', warnings: secrets.warnings, notes }, profileId, found }
+  #planTwin({ found, warnings }: ReadEntry, twin: ConnectionProfile): PlannedRow {
+    const isUncompared = this.#place.secrets === undefined && hasSecrets(found.secrets ?? {})
+    const notes = [
+      savedMessages.duplicate(nameOfProfile(twin)),
+      ...(isUncompared ? [savedMessages.passwordsUnused] : []),
+    ]
+    return { row: { ...headOf(twin), verdict: 'duplicate', warnings, notes } }
   }
 
   #secretsFate({ secrets = {} }: Found): { warnings: Message[]; notes: Message[] } {
     if (!hasSecrets(secrets)) return { warnings: [], notes: [] }
-    const [names, { keeping }] = [namesOfSecrets(secrets), this.#place]
+    const [names, keeping] = [namesOfSecrets(secrets), this.#keeping]
     if (keeping === 'keychain') return { warnings: [], notes: [savedMessages.secretsToKeychain(names)] }
     const fate = keeping === 'session' ? savedMessages.secretsToSession : savedMessages.secretsNotKept
     return { warnings: [fate(names)], notes: [] }
@@ -206,7 +197,7 @@ class Planner {
     return numbered(name, number)
   }
 
-  #note(profile: Known): void {
+  #note(profile: ConnectionProfile): void {
     const key = settingsKey(profile)
     this.#names.add(nameOfProfile(profile))
     this.#bySettings.set(key, [...(this.#bySettings.get(key) ?? []), profile])
@@ -225,6 +216,10 @@ function headOf(profile: ConnectionProfile): Pick<ImportRow, 'name' | 'group' | 
   const { group, environment } = profile
   const facts = [placeOfProfile(profile), ...settingsOfProfile(profile)]
   return { name: nameOfProfile(profile), group, environment, facts }
+}
+
+function secretsKeyOf(secrets: ConnectionSecrets): string {
+  return JSON.stringify(SECRET_FIELDS.map((name) => secrets[name]))
 }
 
 function numbered(name: string, number: number): string {

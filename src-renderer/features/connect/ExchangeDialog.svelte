@@ -104,7 +104,7 @@
           <Failure failure={importer.failure} testId="import-error" />
         </div>{/if}
       {#if outcome}<p role="status" data-testid="import-outcome" tabindex="-1" {@attach (line) => line.focus()}>
-          {importing.imported(outcome.count, outcome.completedCount, outcome.skippedCount)}
+          {importing.imported(outcome.count, outcome.skippedCount)}
         </p>{/if}
     </div>
   {/if}

@@ -9,7 +9,7 @@
   const i18n = getLanguage()
   const text = $derived(i18n.messages.importing)
   const render = $derived(i18n.messages.render)
-  const canBeTaken = ({ verdict }: ImportRow) => verdict === 'new' || verdict === 'secrets'
+  const canBeTaken = ({ verdict }: ImportRow) => verdict === 'new'
   const isTaken = (row: ImportRow, index: number) => canBeTaken(row) && !importer.leftOut.includes(index)
   const takenCount = $derived(preview.rows.filter(isTaken).length)
   const countOf = (verdict: ImportRow['verdict']) => preview.rows.filter((row) => row.verdict === verdict).length
@@ -55,7 +55,7 @@
 </section>
 <footer>
   <span class="flex-fill text-soft" role="status" data-testid="import-tally">
-    {text.tally(countOf('new'), countOf('duplicate') + countOf('secrets'), countOf('refused'))}
+    {text.tally(countOf('new'), countOf('duplicate'), countOf('refused'))}
   </span>
   <button type="button" class="button" data-testid="import-cancel" onclick={() => void importer.next()}>
     {importer.waiting.length > 0 ? text.nextFile : i18n.messages.app.cancel}

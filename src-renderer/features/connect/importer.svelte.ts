@@ -71,7 +71,7 @@ export class Importer {
       return false
     }
     const sum = (name: keyof ImportOutcome): number => (this.outcome?.[name] ?? 0) + result.value[name]
-    this.outcome = { count: sum('count'), completedCount: sum('completedCount'), skippedCount: sum('skippedCount') }
+    this.outcome = { count: sum('count'), skippedCount: sum('skippedCount') }
     this.isBusy = false
     await this.next()
     return true

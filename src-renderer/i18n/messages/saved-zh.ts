@@ -45,7 +45,6 @@ export const savedZh: Translations['saved'] = {
   sameAs: (name) => `它与 ${name} 的设置相同。`,
   passwordsUnused: '不会使用该条目的密码，即使它们不同。',
   duplicate: (name) => `与 ${name} 相同，后者保持不变。`,
-  completes: (name) => `已保存为 ${name}，但没有密码。只添加密码。`,
   secretsToKeychain: (names) => `保存在系统钥匙串中：${names}。`,
   secretsToSession: (names) => `没有钥匙串，因此只保留到 Slotscope 退出：${names}。`,
   secretsNotKept: (names) => `命令行无法写入应用的钥匙串，因此不保存：${names}。`,

@@ -240,7 +240,7 @@ describe('an import', () => {
   it('writes nothing for a preview, and nothing of what is left out', async () => {
     const prepared = await prepare(fixture('redisinsight.json'))
     expect(readdirSync(folder)).toEqual([])
-    expect(await prepared.save([0])).toEqual({ count: 1, completedCount: 0, skippedCount: 1 })
+    expect(await prepared.save([0])).toEqual({ count: 1, skippedCount: 1 })
     expect([readdirSync(folder), store.list().map(({ name }) => name)]).toEqual([['connections.json'], ['sessions']])
   })
 
@@ -250,34 +250,27 @@ describe('an import', () => {
     const { saved } = await imported(other)
     expect(saved).toEqual([first, expect.objectContaining({ name: 'shop (2)', group: 'G' })])
     expect(saved[1]!.password).toBeUndefined()
-    for (const again of [other, exportText(store.list()), 'shop redis://:theirs@h:1'])
+    for (const again of [other, exportText(store.list()), 'shop redis://:mine@h:1'])
       expect((await imported(again)).saved).toEqual(saved)
   })
 
-  it('adds the passwords that a shell could not keep', async () => {
-    await (await prepareImport(fixture('redisinsight.json'), store, undefined)).save()
-    expect(await imported(fixture('redisinsight.json'))).toMatchObject({
-      verdicts: ['secrets', 'secrets'],
-      saved: [{ password: 'secret-orders' }, { password: 'secret-data' }],
-    })
+  it('gives no saved connection a password, and loses none of the file', async () => {
+    const inShell = async (text) => (await prepareImport(Buffer.from(text), store, undefined)).save()
+    const lines = 'kv redis://:one@h:1\nkv redis://:two@h:1\nkv redis://h:1\nkv redis://:one@h:1'
+    expect([await inShell('kv redis://:two@h:1'), await inShell('kv redis://:two@h:1')]).toMatchObject([
+      { count: 1 },
+      { count: 0 },
+    ])
+    const { verdicts, saved } = await imported(lines)
+    expect([verdicts, saved.map(({ name, password }) => `${name} ${password}`)]).toEqual([
+      ['new', 'new', 'duplicate', 'duplicate'],
+      ['kv undefined', 'kv (2) one', 'kv (3) two'],
+    ])
+    expect((await imported(lines)).saved).toEqual(saved)
   })
 
-  it.each([
-    ['kv', 'kv', ['new', 'new']],
-    ['kv (2)', 'kv', ['secrets', 'secrets']],
-  ])('gives no saved connection the password of another entry: %s and %s', async (first, second, verdicts) => {
-    const lines = [`${first} redis://:one@h:1`, `${second} redis://:two@h:1`]
-    await (await prepareImport(Buffer.from(lines.toReversed().join('\n')), store, undefined)).save()
-    const again = await imported(lines.join('\n'))
-    expect(again.verdicts).toEqual(verdicts)
-    expect(again.saved.map(({ name, password }) => `${name} ${password}`).slice(-2)).toEqual(
-      verdicts[0] === 'new' ? ['kv (3) one', 'kv (4) two'] : ['kv two', 'kv (2) one'],
-    )
-  })
-
-  it('gives a password to neither of two saved connections that it may be for', async () => {
-    await (await prepareImport(Buffer.from('redis://:tenant@h:1\nredis://:admin@h:1'), store, undefined)).save()
-    expect((await imported('redis://:admin@h:1')).verdicts).toEqual(['new'])
+  it('keeps an entry without a password beside one that has a password', async () => {
+    expect((await imported('redis://:tenant@h:1\nredis://h:1')).verdicts).toEqual(['new', 'new'])
   })
 
   it('is refused if the saved connections have changed since the preview, or would be too many', async () => {

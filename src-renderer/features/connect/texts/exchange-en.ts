@@ -7,15 +7,15 @@ export const exchangeEn = {
     preview: 'Preview',
     title: 'Import connections',
     from: (source: string) => `From ${source}. Nothing is saved yet, and no saved connection is replaced.`,
-    verdicts: { new: 'New', secrets: 'Passwords only', duplicate: 'Duplicate', refused: 'Refused' },
+    verdicts: { new: 'New', duplicate: 'Duplicate', refused: 'Refused' },
     tally: (added: number, duplicates: number, refused: number) =>
       `${added} new, ${duplicates} saved already, ${refused} refused`,
     submit: (count: number) => `Import ${count}`,
     nextFile: 'Skip this file',
     tooLarge: (megabytes: number) => `This is larger than ${megabytes} MB, too large for a list of connections.`,
     unreadable: 'This file could not be read.',
-    imported: (count: number, completed: number, skipped: number) =>
-      `${plural(count, 'connection')} imported${completed === 0 ? '' : `, passwords added to ${completed}`}${skipped === 0 ? '' : `, ${skipped} left out`}.`,
+    imported: (count: number, skipped: number) =>
+      `${plural(count, 'connection')} imported${skipped === 0 ? '' : `, ${skipped} left out`}.`,
   },
   acceptance: {
     awaits: 'awaits acceptance',

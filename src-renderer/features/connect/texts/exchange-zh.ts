@@ -7,14 +7,13 @@ export const exchangeZh: typeof exchangeEn = {
     preview: '预览',
     title: '导入连接',
     from: (source) => `来源：${source}。尚未保存任何内容，也不会替换已保存的连接。`,
-    verdicts: { new: '新增', secrets: '仅密码', duplicate: '重复', refused: '已拒绝' },
+    verdicts: { new: '新增', duplicate: '重复', refused: '已拒绝' },
     tally: (added, duplicates, refused) => `新增 ${added} 个，已存在 ${duplicates} 个，拒绝 ${refused} 个`,
     submit: (count) => `导入 ${count} 个`,
     nextFile: '跳过此文件',
     tooLarge: (megabytes) => `内容超过 ${megabytes} MB，对连接列表来说太大了。`,
     unreadable: '无法读取此文件。',
-    imported: (count, completed, skipped) =>
-      `已导入 ${count} 个连接${completed === 0 ? '' : `，为 ${completed} 个添加了密码`}${skipped === 0 ? '' : `，略过 ${skipped} 个`}。`,
+    imported: (count, skipped) => `已导入 ${count} 个连接${skipped === 0 ? '' : `，略过 ${skipped} 个`}。`,
   },
   acceptance: {
     awaits: '等待接受',
