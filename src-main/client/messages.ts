@@ -57,7 +57,7 @@ export const clientMessages = defineMessages('client', {
   wrongServer: (at: string) =>
     `From here, ${at} leads to another server than the one that the replica or sentinel means. Connect to that server directly, or map its address.`,
   unprovenServer: (at: string) =>
-    `It can’t be checked whether ${at} leads from here to the server that the replica or sentinel means. Connect to that server directly.`,
+    `It can’t be checked whether ${at} leads from here to the server that the replica or sentinel means. After a failover, try again in 10 seconds. Otherwise connect to that server directly.`,
   foreign: (at: string) =>
     `${at} is another machine than the one you connected to, so it was not asked: the server that named it may be hostile. Trust the addresses the cluster announces, or map them.`,
   readOnlyNow: 'the connection is read-only from now on',

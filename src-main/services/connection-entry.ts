@@ -260,7 +260,8 @@ export class ConnectionEntry {
     checkGroup(name, this.#groupNames, formatAddress(this.#address))
     const sentinels = this.watch
       .topology!.sentinelGroups!.find((each) => each.name === name)!
-      .sentinels.map(({ host, port }) => ({ host, port }))
+      .sentinels.filter(({ trouble }) => trouble?.kind !== 'wrong-server')
+      .map(({ host, port }) => ({ host, port }))
     // A user without SENTINEL SENTINELS learns of no others than those that were typed.
     return new PrimaryFinder({
       name,

@@ -1,9 +1,15 @@
 import { ConnectFailure } from '../client/connect-failure.ts'
+import type { Bytes } from '../shared/bytes.ts'
 import { english } from '../shared/message.ts'
+import { bytesFromText } from '../shared/text.ts'
 
 /** A connection failure, worded as in redis-cli. Source: redis-cli.c, cliConnect and cliPrintContextError. */
-export function connectFailureLine(error: unknown): string {
+export function connectFailureLine(error: unknown): Bytes {
   if (!(error instanceof ConnectFailure)) throw error
+  return bytesFromText(textOf(error))
+}
+
+function textOf(error: ConnectFailure): string {
   const { host, port } = error.address
   const detail = english(error.detail)
   switch (error.reason) {

@@ -1,4 +1,4 @@
-import { ownRunId } from '../topology/replication/run-id.ts'
+import { RUN_ID_SHOWS_WITHIN_MS } from '../topology/replication/run-id.ts'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { asciiLower } from '../shared/ascii.ts'
 import type { Bytes } from '../shared/bytes.ts'
@@ -15,6 +15,7 @@ import type { FollowedRedirect, OpenedLink, TerminalLink } from './terminal-link
 const RETRY_TIMEOUT_MS = 6000
 const TRY_AGAIN_MS = 250
 const ROLE_WITHIN_MS = 1000
+const INFO_WITHIN_MS = 3000
 
 /**
  * A terminal's link to the primary that sentinels name. Follows a failover: the next command goes to the new primary. `inner` is the
@@ -150,33 +151,43 @@ export class SentinelLink implements TerminalLink {
   }
 
   private async openPrimary(): Promise<OpenedLink> {
-    const giveUpAt = performance.now() + RETRY_TIMEOUT_MS
+    const startMs = performance.now()
+    const isPast = (limitMs: number): boolean => performance.now() - startMs > limitMs
     for (;;) {
       const primary = await this.finder.find()
       this.movedTo = undefined
       try {
         const opened = await this.inner.open(this.db, primary, true)
-        await this.refuseUnrelated(primary)
-        if (opened.problems.length > 0 || (await this.isPrimary()) || performance.now() > giveUpAt) return opened
+        const info = await this.checkedInfo(primary)
+        if (opened.problems.length > 0 || (await this.isPrimary(info)) || isPast(RETRY_TIMEOUT_MS)) return opened
       } catch (error) {
-        if (performance.now() > giveUpAt) throw error
+        const isUnproven = error instanceof ConnectFailure && error.reason === 'unproven-server'
+        if (isPast(isUnproven ? RUN_ID_SHOWS_WITHIN_MS : RETRY_TIMEOUT_MS)) throw error
       }
       await sleep(TRY_AGAIN_MS)
     }
   }
 
-  /** The sentinels' address for the primary may lead to another server from here. */
-  private async refuseUnrelated(primary: NodeAddress): Promise<void> {
-    const info = await withTimeout(this.inner.ask(['INFO', 'server']), ROLE_WITHIN_MS)
-    const doubt = this.finder.doubtAbout(primary, ownRunId(infoFields(info)))
-    if (doubt === undefined) return
-    this.inner.drop()
-    this.movedTo = primary
-    throw failureOfDoubt(doubt, primary)
+  /** The sentinels' address for the primary may lead to another server from here. @returns no fields if the user may not run INFO */
+  private async checkedInfo(primary: NodeAddress): Promise<ReadonlyMap<string, string>> {
+    try {
+      const reply = await withTimeout(this.inner.ask(['INFO']), INFO_WITHIN_MS)
+      if (reply === undefined) throw failureOfDoubt('unproven', primary)
+      const info = infoFields(reply)
+      const { credentials, tls, path } = this.access
+      const doubt = await this.finder.doubtAbout(primary, info, { credentials, tls, path })
+      if (doubt !== undefined) throw failureOfDoubt(doubt, primary)
+      return info
+    } catch (error) {
+      this.inner.drop()
+      this.movedTo = primary
+      throw error
+    }
   }
 
-  /** A server that does not answer in time is no primary. A user who may not run ROLE has to trust the sentinel. */
-  private async isPrimary(): Promise<boolean> {
+  /** A server that does not answer in time is no primary. A user who may run neither INFO nor ROLE has to trust the sentinel. */
+  private async isPrimary(info: ReadonlyMap<string, string>): Promise<boolean> {
+    if (info.has('role')) return info.get('role') === 'master'
     const reply = await withTimeout(this.inner.ask(['ROLE']), ROLE_WITHIN_MS)
     return reply?.type === 'error' || replyBytes(replyItems(reply)?.[0]) === 'master'
   }

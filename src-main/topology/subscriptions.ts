@@ -15,13 +15,13 @@ export interface PublishedMessage {
 
 /** Listens to the messages of several servers, each over a connection of its own. */
 export class Subscriptions {
-  readonly #source: NodePool
+  readonly #source: Pick<NodePool, 'open'>
   readonly #pattern: string
   readonly #onMessage: (message: PublishedMessage) => void
   readonly #connections = new ConnectionPool<NodeConnection>()
   #isClosed = false
 
-  constructor(source: NodePool, pattern: string, onMessage: (message: PublishedMessage) => void) {
+  constructor(source: Pick<NodePool, 'open'>, pattern: string, onMessage: (message: PublishedMessage) => void) {
     this.#source = source
     this.#pattern = pattern
     this.#onMessage = onMessage

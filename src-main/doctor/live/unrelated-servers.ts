@@ -1,9 +1,7 @@
 import { failureOfDoubt } from '../../client/connect-failure.ts'
 import { parseAddress } from '../../shared/address.ts'
 import { historyIdsIn } from '../../topology/replication/replication-info.ts'
-import { ownRunId, runIdEvidence, toldRunId } from '../../topology/replication/run-id.ts'
-import { RESTART_SHOWS_WITHIN_MS } from '../../topology/replication/server-proofs.ts'
-import { numberAt } from '../fields.ts'
+import { isJustStarted, ownRunId, runIdEvidence, toldRunId } from '../../topology/replication/run-id.ts'
 import { addressIn, primaryIn } from '../replication-members.ts'
 import type { Fields, ServerSnapshot } from '../snapshot.ts'
 
@@ -40,8 +38,6 @@ function followsAnother(replica: ServerSnapshot, primary: ServerSnapshot): boole
 
 /** A sentinel that has lost the server still has its old run id. */
 function monitorsAnother(row: Fields, info: Fields): boolean {
-  const isCurrent =
-    !/down|disconnected/.test(row.get('flags') ?? '') &&
-    (numberAt(info, 'uptime_in_seconds') ?? 0) * 1000 > RESTART_SHOWS_WITHIN_MS
+  const isCurrent = !/down|disconnected/.test(row.get('flags') ?? '') && !isJustStarted(info)
   return isCurrent && runIdEvidence(toldRunId(row), ownRunId(info)) === 'other'
 }

@@ -5,6 +5,7 @@ import { SentinelWatch, type SentinelWatchOptions } from '../sentinel/sentinel-w
 import type { ShardLetters } from '../shard-letters.ts'
 import type { Sightings } from '../topology-snapshot.ts'
 import type { Shard } from '../topology.ts'
+import { HelloProofs } from './hello-proofs.ts'
 import { Members } from './members.ts'
 import { idOfAddress } from './plain-line.ts'
 import { PlainShards } from './plain-shards.ts'
@@ -34,6 +35,7 @@ export class Deployment {
   readonly #members = new Members()
   readonly #sentinels: SentinelWatch
   readonly #proofs: ServerProofs
+  readonly #helloProofs: HelloProofs
   readonly #path: NetworkPath
   readonly #strays = new StrayPrimaries()
   readonly #straySentinels = new StraySentinels()
@@ -44,6 +46,7 @@ export class Deployment {
   constructor(options: SentinelWatchOptions, path: NetworkPath) {
     this.#path = path
     this.#proofs = new ServerProofs(path)
+    this.#helloProofs = new HelloProofs(this.#proofs, options.connections)
     this.#reports = new LatestAnswers(async (address) => askServer(await options.connections.shared(address)))
     this.#sentinels = new SentinelWatch(options)
   }
@@ -71,6 +74,7 @@ export class Deployment {
     const ask = async (address: NodeAddress): Promise<ServerReport | undefined> =>
       sameAddress(address, asked) ? first : (await this.#reports.from(address)).report
     const visits = await walkServers(starts, ask)
+    await this.#helloProofs.check({ groups, watched }, visits, asked)
     const strayIds =
       pods === undefined
         ? []

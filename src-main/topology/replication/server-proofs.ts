@@ -3,15 +3,12 @@ import type { NetworkPath } from '../../client/transport/network-path.ts'
 import type { WatchedServer } from '../sentinel/sentinel-report.ts'
 import { idOfAddress } from './plain-line.ts'
 import type { ServerDoubt } from '../../client/node-trouble.ts'
-import { NO_RUN_ID, runIdEvidence } from './run-id.ts'
-import type { ServerReport } from './server-report.ts'
+import { RUN_ID_SHOWS_WITHIN_MS, runIdEvidence } from './run-id.ts'
+import { runIdOf, type ServerReport } from './server-report.ts'
 import type { Visit } from './server-walk.ts'
 
 /** Undefined if nothing speaks for or against. */
 type Evidence = 'same' | ServerDoubt | undefined
-
-/** Sentinels ask a server for its run id every 10 s, so that long they may not know of a restart. */
-export const RESTART_SHOWS_WITHIN_MS = 15_000
 
 /**
  * A replica or a sentinel names a server by an address of its own network. From here that may lead to an unrelated server, as
@@ -27,6 +24,15 @@ export class ServerProofs {
     this.#path = path
   }
 
+  verdictOn(address: NodeAddress): Evidence {
+    return this.#verdicts.get(idOfAddress(address))
+  }
+
+  /** Takes a proof that was found another way. */
+  accept(address: NodeAddress): void {
+    this.#verdicts.set(idOfAddress(address), 'same')
+  }
+
   /** Takes the answers of one round. @returns the doubts by node id */
   update(
     visits: ReadonlyMap<string, Visit>,
@@ -35,14 +41,17 @@ export class ServerProofs {
     nowMs: number,
   ): ReadonlyMap<string, ServerDoubt> {
     const found = new Map<Visit, Evidence>()
-    for (const { address, runId } of watched) {
+    for (const { address, runId, primary } of watched) {
       const visit = visits.get(formatAddress(address))
-      if (visit?.report !== undefined)
-        found.set(visit, runIdEvidence(runId, visit.report.lacksRunId ? NO_RUN_ID : visit.report.runId))
+      if (visit?.report === undefined) continue
+      const evidence = runIdEvidence(runId, runIdOf(visit.report))
+      // Nothing is written to a replica, and it is checked again when it takes writes.
+      const isReplica = primary !== undefined && visit.report.primary !== undefined
+      found.set(visit, evidence === 'unproven' && isReplica ? undefined : evidence)
     }
     // The asked server's word counts more, since the sentinels may be strangers too.
     for (const [visit, evidence] of this.#chainFrom(visits.get(formatAddress(asked)), visits))
-      found.set(visit, evidence)
+      found.set(visit, evidence ?? found.get(visit))
     for (const [{ address }, evidence] of found) this.#judge(address, evidence, nowMs)
     return new Map(
       [...this.#verdicts].flatMap(([nodeId, verdict]) => (verdict === 'same' ? [] : [[nodeId, verdict] as const])),
@@ -72,7 +81,7 @@ export class ServerProofs {
     if (evidence === 'same') this.#verdicts.set(nodeId, evidence)
     else if (
       evidence === 'other' &&
-      (before !== 'same' || nowMs - this.#contradictedSinceMs.get(nodeId)! > RESTART_SHOWS_WITHIN_MS)
+      (before !== 'same' || nowMs - this.#contradictedSinceMs.get(nodeId)! > RUN_ID_SHOWS_WITHIN_MS)
     )
       this.#verdicts.set(nodeId, evidence)
     else if (before === undefined && (evidence === 'unproven' || this.#path.isLoopbackElsewhere(address)))

@@ -46,6 +46,11 @@ export async function askServer(connection: NodeConnection): Promise<ServerRepor
   }
 }
 
+/** To compare with what a sentinel says. */
+export function runIdOf({ runId, lacksRunId }: ServerReport): string {
+  return lacksRunId ? NO_RUN_ID : runId
+}
+
 export function reportOfInfo(info: Fields): ServerReport {
   const primary = addressOf(info.get('master_host'), info.get('master_port'))
   return {

@@ -2,19 +2,22 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { bytesFromText, textFromBytes } from '../../shared/text.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { formatAddress, sameAddress, type NodeAddress } from '../../shared/address.ts'
-import { ConnectFailure, failureOfReply } from '../../client/connect-failure.ts'
+import { ConnectFailure, failureOfDoubt, failureOfReply } from '../../client/connect-failure.ts'
 import { firstToAnswer } from '../../client/transport/seeds.ts'
 import type { NetworkPath } from '../../client/transport/network-path.ts'
 import type { Credentials } from '../../client/credentials.ts'
 import { clientMessages } from '../../client/messages.ts'
 import { NodeConnection } from '../../client/node-connection.ts'
 import type { ServerDoubt } from '../../client/node-trouble.ts'
-import { runIdEvidence, toldRunId } from '../replication/run-id.ts'
+import { toldRunId } from '../replication/run-id.ts'
 import { addressOf } from '../replication/server-report.ts'
 import { fieldsOf } from '../ask.ts'
 import { topologyMessages } from '../messages.ts'
 import { fieldMap } from '../../client/commands/key-spec.ts'
-import { addressesIn } from './listed-addresses.ts'
+import type { NodeAccess } from '../../client/target.ts'
+import { isOtherSentinel, sentinelsIn } from './listed-addresses.ts'
+import { evidenceOn } from './named-primary.ts'
+import type { OtherSentinel } from './sentinel-report.ts'
 import { byPrecedence, isDecidedAmong, type PodChoice } from './precedence.ts'
 
 export interface PrimaryFinderOptions {
@@ -29,6 +32,8 @@ export interface PrimaryFinderOptions {
 interface Answer extends PodChoice {
   /** The reply to SENTINEL MASTER. */
   readonly master: RespValue
+  readonly sentinelId: string
+  readonly listed: readonly OtherSentinel[]
 }
 
 /** A sentinel asks the replica that it promotes once a second, and then tells the others. */
@@ -44,6 +49,8 @@ export class PrimaryFinder {
   #ear: NodeConnection | undefined
   #timer: NodeJS.Timeout | undefined
   #closed = false
+  /** As the sentinel that answered last knows them, itself included. */
+  #listed: readonly OtherSentinel[] = []
   /** Of the primary, as the sentinel last read it. */
   #told:
     | { readonly address: NodeAddress | undefined; readonly runId: string | undefined; readonly isFailingOver: boolean }
@@ -62,22 +69,30 @@ export class PrimaryFinder {
   async find(): Promise<NodeAddress> {
     const { path } = this.#options
     const inPods = this.#sentinels.map((one) => path.pods?.sentinelsBeside(one) ?? []).find((all) => all.length > 1)
-    const { sentinel, primary, others, master } = await (inPods === undefined
+    const { sentinel, sentinelId, listed, primary, others, master } = await (inPods === undefined
       ? firstToAnswer(this.#sentinels, (one) => this.#ask(one))
       : this.#askAll(inPods))
     this.#learn(sentinel, others)
+    this.#listed = [{ address: sentinel, sentinelId }, ...listed]
     this.#noteRunId(master)
     if (path.isForeign(primary)) throw new ConnectFailure('foreign', primary, clientMessages.notAsked)
     return primary
   }
 
-  /** Whether the server that answers from here, with this run id, may be another than the one that `find` has just named. */
-  doubtAbout(primary: NodeAddress, runId: string | undefined): ServerDoubt | undefined {
-    const told = this.#told
-    const evidence = runIdEvidence(
-      told?.address !== undefined && sameAddress(told.address, primary) ? told.runId : undefined,
-      runId,
-    )
+  /** Whether the server that answers from here, with this INFO, may be another than the one that `find` has just named. */
+  async doubtAbout(
+    primary: NodeAddress,
+    info: ReadonlyMap<string, string>,
+    access: NodeAccess,
+  ): Promise<ServerDoubt | undefined> {
+    const { address, runId } = this.#told!
+    const named = {
+      primary,
+      runId: address && (sameAddress(address, primary) ? runId : ''),
+      group: this.name,
+      sentinelIds: this.#listed.map(({ sentinelId }) => sentinelId),
+    }
+    const evidence = await evidenceOn(named, info, access)
     if (evidence === undefined) return this.#options.path.isLoopbackElsewhere(primary) ? 'unproven' : undefined
     return evidence === 'same' ? undefined : evidence
   }
@@ -121,20 +136,37 @@ export class PrimaryFinder {
   async #ask(sentinel: NodeAddress): Promise<Answer> {
     const connection = await this.#open(sentinel)
     try {
-      const [found, others, master] = await connection.pipeline(
-        ['GET-MASTER-ADDR-BY-NAME', 'SENTINELS', 'MASTER'].map((what) => ['SENTINEL', what, bytesFromText(this.name)]),
-        TIMEOUT_MS,
-      )
+      const questions = ['GET-MASTER-ADDR-BY-NAME', 'SENTINELS', 'MASTER'].map((what) => [
+        'SENTINEL',
+        what,
+        bytesFromText(this.name),
+      ])
+      const [found, others, master, id] = await connection.pipeline([...questions, ['SENTINEL', 'MYID']], TIMEOUT_MS)
+      const [sentinelId, listed] = [replyBytes(id) ?? '', sentinelsIn(others)]
+      if (this.#isStranger(sentinel, sentinelId)) throw failureOfDoubt('other', sentinel)
       return {
         sentinel,
+        sentinelId,
+        listed,
         primary: addressIn(found!) ?? fail(sentinel, found!, this.name),
         configEpoch: Number(replyBytes(fieldMap(master).get('config-epoch')) ?? 0),
-        others: addressesIn(others),
+        others: listed.map(({ address }) => address),
         master: master!,
       }
     } finally {
       connection.close()
     }
+  }
+
+  #isStranger(sentinel: NodeAddress, ownId: string): boolean {
+    const isAt = (address: NodeAddress): boolean => sameAddress(address, sentinel)
+    return (
+      !this.#options.sentinels.some(isAt) &&
+      isOtherSentinel(
+        this.#listed.find(({ address }) => isAt(address)),
+        ownId,
+      )
+    )
   }
 
   /** Listens to one sentinel, and goes on with another when it is gone. */

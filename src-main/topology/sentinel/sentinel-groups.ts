@@ -61,7 +61,7 @@ export function watchedServers(visits: readonly SentinelVisit[]): WatchedServer[
       // The sentinel that the user named comes first.
       return {
         ...server,
-        runId: same.find(({ runId }) => runId !== undefined)?.runId,
+        runId: same.find(({ runId }) => runId)?.runId ?? server.runId,
         isSuspected: same.some(({ isSuspected }) => isSuspected),
         isDown: same.some(({ isDown }) => isDown),
       }

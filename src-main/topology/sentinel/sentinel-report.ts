@@ -32,7 +32,7 @@ export interface GroupReport {
 /** What sentinels say of one server. */
 export interface WatchedServer {
   readonly address: NodeAddress
-  /** As the sentinel last read it. */
+  /** As the sentinel last read it; empty until it has. */
   readonly runId?: string | undefined
   /** Whom it copies; undefined for a primary. */
   readonly primary: NodeAddress | undefined
@@ -136,7 +136,7 @@ function watchedIn(fields: Fields, primary: NodeAddress | undefined): WatchedSer
   return (
     address && {
       address,
-      runId: toldRunId(fields) || undefined,
+      runId: toldRunId(fields),
       primary,
       isSuspected: flags.has('s_down'),
       isDown: flags.has('o_down'),

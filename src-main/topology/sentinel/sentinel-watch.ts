@@ -3,11 +3,19 @@ import { LatestAnswers } from '../latest-answers.ts'
 import { Subscriptions } from '../subscriptions.ts'
 import type { SentinelNote } from '../topology-change.ts'
 import type { NodePool } from '../../client/node-pool.ts'
+import { failureOfDoubt } from '../../client/connect-failure.ts'
+import { isOtherSentinel } from './listed-addresses.ts'
 import type { SentinelGroup } from './sentinel-data.ts'
 import { parseSentinelEvent } from './sentinel-event.ts'
 import { sentinelGroups, silencedGroups, watchedServers, type SentinelVisit } from './sentinel-groups.ts'
 import { HELLO_CHANNEL, senderOfHello } from './sentinel-hello.ts'
-import { askSentinel, type GroupReport, type SentinelReport, type WatchedServer } from './sentinel-report.ts'
+import {
+  askSentinel,
+  type GroupReport,
+  type OtherSentinel,
+  type SentinelReport,
+  type WatchedServer,
+} from './sentinel-report.ts'
 
 /* The steps of a failover come from the sentinels' events. Polling would miss them: all may take under a second. */
 
@@ -40,6 +48,8 @@ export class SentinelWatch {
   readonly #events: Subscriptions
   /** Sentinels that introduced themselves to the servers they watch, or that others named. */
   readonly #known = new Map<string, NodeAddress>()
+  /** The ids under which others have last listed them. */
+  readonly #listed = new Map<string, OtherSentinel>()
   #groups: readonly SentinelGroup[] = []
 
   constructor(options: SentinelWatchOptions) {
@@ -85,9 +95,7 @@ export class SentinelWatch {
       for (const visit of await Promise.all(
         [...unique.values()].map(async (address) => ({ address, ...(await this.#reports.from(address)) })),
       ))
-        visits.set(formatAddress(visit.address), visit)
-      for (const { report } of visits.values())
-        for (const { others } of report?.groups ?? []) for (const { address } of others) this.#know(address)
+        visits.set(formatAddress(visit.address), this.#take(visit, seed))
     }
     const all = seed === undefined ? withGroupsOf(members, [...visits.values()]) : [...visits.values()]
     const isAnswered = all.some(({ report }) => report !== undefined)
@@ -107,6 +115,19 @@ export class SentinelWatch {
     this.#events.close()
   }
 
+  /** Learns of the sentinels that this one names, unless it is a stranger. */
+  #take(visit: SentinelVisit, seed: NodeAddress | undefined): SentinelVisit {
+    const { address, report } = visit
+    const isSeed = seed !== undefined && sameAddress(address, seed)
+    if (!isSeed && isOtherSentinel(this.#listed.get(formatAddress(address)), report?.sentinelId))
+      return { address, report: undefined, failure: failureOfDoubt('other', address) }
+    for (const other of report?.groups.flatMap(({ others }) => others) ?? []) {
+      this.#know(other.address)
+      if (this.#known.has(formatAddress(other.address))) this.#listed.set(formatAddress(other.address), other)
+    }
+    return visit
+  }
+
   #addressOf(sentinelId: string): string | undefined {
     const found = this.#groups
       .flatMap(({ sentinels }) => sentinels)
@@ -121,7 +142,8 @@ export class SentinelWatch {
   /** Sentinels name each other until SENTINEL RESET. One that no other names any more is gone for good. */
   #forgetUnnamed(): void {
     const named = new Set(this.addresses.map(formatAddress))
-    for (const key of this.#known.keys()) if (!named.has(key)) this.#known.delete(key)
+    for (const byAddress of [this.#known, this.#listed])
+      for (const key of byAddress.keys()) if (!named.has(key)) byAddress.delete(key)
   }
 }
 

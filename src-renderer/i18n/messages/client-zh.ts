@@ -47,7 +47,8 @@ export const clientZh: Translations['client'] = {
   hostKeyUnknown: (at, detail) => `尚不认识 SSH 服务器 ${at}。它的主机密钥是 ${detail}，确认无误后请接受。`,
   wrongNode: (at, detail) => `${at} 上是另一个节点（${detail}）。请检查地址映射：不能把两个集群混在一起。`,
   wrongServer: (at) => `从本机访问 ${at}，到达的不是副本或哨兵所指的服务器。请直接连接那台服务器，或映射其地址。`,
-  unprovenServer: (at) => `无法确认从本机访问 ${at} 到达的就是副本或哨兵所指的服务器。请直接连接那台服务器。`,
+  unprovenServer: (at) =>
+    `无法确认从本机访问 ${at} 到达的就是副本或哨兵所指的服务器。如果刚发生故障转移，请在 10 秒后重试；否则请直接连接那台服务器。`,
   foreign: (at) =>
     `${at} 位于另一台机器，因此没有访问：恶意服务器可以公布任意地址。请选择“跟随集群到其他机器”，或为它设置地址映射。`,
   readOnlyNow: '此连接从现在起为只读',

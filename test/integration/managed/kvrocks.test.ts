@@ -100,7 +100,7 @@ describe.skipIf(!IS_FULL || isMissing(KVROCKS, WHAT) || isKindMissing('valkey-9'
   })
 
   it('is known behind a sentinel too, whose other group stays a target', async () => {
-    const [own, sentinelPort] = await freePorts(2)
+    const [own, sentinelPort, strangerPort] = await freePorts(3)
     const folder = mkdtempSync(join(lab.home, 'watched-'))
     writeFileSync(join(folder, 'conf'), `bind 127.0.0.1\nport ${own}\ndir ${folder}\nworkers 1\n`)
     const groups = `sentinel monitor kv 127.0.0.1 ${own} 1\nsentinel monitor valkey 127.0.0.1 ${valkey.port} 1\n`
@@ -134,6 +134,17 @@ describe.skipIf(!IS_FULL || isMissing(KVROCKS, WHAT) || isKindMissing('valkey-9'
       expect.stringContaining('another server'),
       '007',
     ])
+
+    const anotherKvrocks = [{ ...natMap[0], actual: { host: '127.0.0.1', port: strangerPort } }]
+    writeFileSync(join(folder, 'stranger'), `bind 127.0.0.1\nport ${strangerPort}\ndir ${folder}/other\nworkers 1\n`)
+    programs.push(start(KVROCKS, ['-c', join(folder, 'stranger')]))
+    await vi.waitFor(
+      async () => expect((await slotscope(['cli', '-p', String(strangerPort), 'ping'])).code).toBe(0),
+      POLL,
+    )
+    const astray = await lab.page.value('connection.open', { ...draft, natMap: anotherKvrocks })
+    await expect(job(astray.connectionId, deletion, { db: 0, group: 'kv' })).rejects.toThrow('can’t be checked')
+    expect((await slotscope(['cli', '-p', String(sentinelPort), '--sentinel', 'kv', 'get', 's'])).stdout).toBe('007\n')
 
     await watched.config('SET', 'requirepass', 'second')
     writeFileSync(join(folder, 'password'), 'first')

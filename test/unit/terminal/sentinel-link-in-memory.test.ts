@@ -17,6 +17,7 @@ class Servers {
   problems: string[] = []
   openCount = 0
   isOpen = true
+  access = {}
   private db = 0
 
   async open(db: number, address = this.address): Promise<OpenedLink> {

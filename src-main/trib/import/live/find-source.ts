@@ -1,9 +1,13 @@
 import { bytesFromText, textFromBytes } from '../../../shared/text.ts'
-import { sameAddress, type NodeAddress, formatAddress } from '../../../shared/address.ts'
+import { isLoopback, sameAddress, type NodeAddress, formatAddress } from '../../../shared/address.ts'
+import { withTimeout } from '../../../shared/timeout.ts'
 import { ConnectFailure, failureOfDoubt } from '../../../client/connect-failure.ts'
 import { NetworkPath } from '../../../client/transport/network-path.ts'
-import { runIdEvidence } from '../../../topology/replication/run-id.ts'
-import { addressesIn } from '../../../topology/sentinel/listed-addresses.ts'
+import { infoFields } from '../../../client/replies/info.ts'
+import { replyBytes } from '../../../resp/reply-value.ts'
+import { addressesIn, isOtherSentinel, sentinelsIn } from '../../../topology/sentinel/listed-addresses.ts'
+import { evidenceOn } from '../../../topology/sentinel/named-primary.ts'
+import type { OtherSentinel } from '../../../topology/sentinel/sentinel-report.ts'
 import { PrimaryFinder } from '../../../topology/sentinel/primary-finder.ts'
 import { SENTINEL_SECRETS } from '../../command-line/options.ts'
 import { refusalOfFailure, TribRefusal } from '../../refusal.ts'
@@ -13,9 +17,12 @@ import { importMessages } from '../../messages/import.ts'
 import { unlessGone } from '../../verify/holders.ts'
 import { logInAtSource } from '../import-source.ts'
 import { roleOf } from '../source-role.ts'
-import { sentinelAnswers } from './sentinel-answers.ts'
+import { type SentinelAnswer, sentinelAnswers } from './sentinel-answers.ts'
 import { chooseName, watchedNames } from './sentinel-words.ts'
 import type { SourcePlace } from '../../plan/step.ts'
+
+const SLOW_ANSWER_MS = 10_000
+const ID_WITHIN_MS = 3000
 
 /** How to log in at the source's servers, and at the sentinels that watch them. */
 export interface SourceAccess {
@@ -51,28 +58,28 @@ export async function findSource(
   const isInPods = (one: NodeAddress): boolean => inPods.some(({ host }) => host === pods?.placeAt(one)?.name)
   const sentinels = { name: chosen, addresses: [...inPods, ...[address, ...others].filter((one) => !isInPods(one))] }
   const primary = await findPrimary(sentinels, access.sentinels)
-  await refuseUnrelated(primary, { name: chosen, addresses: [address] }, access)
+  await refuseUnrelated(primary, sentinels, access)
   return { ...primary, db, sentinels }
 }
 
-/**
- * The sentinel's address for the primary may lead to another server from here.
- * @param needsProof also refuses while the sentinel has no run id for it, as for some seconds after a failover
- * @throws ConnectFailure
- */
+/** The sentinel's address for the primary may lead to another server from here. @throws ConnectFailure */
 export async function refuseUnrelated(
   primary: NodeAddress,
   sentinels: NonNullable<SourcePlace['sentinels']>,
   access: SourceAccess,
-  needsProof = false,
 ): Promise<void> {
-  const [told] = await sentinelAnswers(sentinels, access.sentinels)
-  if (needsProof && told && (told.runId === '' || !sameAddress(told.primary, primary)))
-    throw failureOfDoubt('unproven', primary)
-  if (!told?.runId || !sameAddress(told.primary, primary)) return
+  const namedWithin = async (timeoutMs?: number): Promise<SentinelAnswer | undefined> => {
+    const answers = (await sentinelAnswers(sentinels, access.sentinels, timeoutMs)).filter((answer) =>
+      sameAddress(answer.primary, primary),
+    )
+    return answers.find(({ runId }) => runId) ?? answers[0]
+  }
+  const named = (await namedWithin()) ?? (await namedWithin(SLOW_ANSWER_MS))
+  if (named === undefined) throw failureOfDoubt('unproven', primary)
   const node = await logInAtSource({ ...primary, db: 0 }, access.servers)
-  const { runId } = await roleOf(node).finally(() => node.close())
-  if (runIdEvidence(told.runId, runId) === 'other') throw failureOfDoubt('other', primary)
+  const info = infoFields(await node.send(['INFO']).finally(() => node.close()))
+  const evidence = await evidenceOn(named, info, access.servers)
+  if (evidence === 'other' || evidence === 'unproven') throw failureOfDoubt(evidence, primary)
 }
 
 /** The primary's address, according to the sentinel that knows of the latest failover. @throws ConnectFailure */
@@ -130,11 +137,28 @@ async function askSentinel(
     )
     return {
       chosen: textFromBytes(chosen),
-      others: addressesIn(await sentinel.send(['SENTINEL', 'SENTINELS', chosen])),
+      others: await withoutStrangers(sentinelsIn(await sentinel.send(['SENTINEL', 'SENTINELS', chosen])), access),
     }
   } finally {
     sentinel.close()
   }
+}
+
+async function withoutStrangers(listed: readonly OtherSentinel[], access: NodeAccess): Promise<NodeAddress[]> {
+  const idAt = async (address: NodeAddress): Promise<string | undefined> => {
+    if (!isLoopback(address.host)) return undefined
+    const sentinel = await TribNode.connect(address, access)
+    return replyBytes(await sentinel.send(['SENTINEL', 'MYID']).finally(() => sentinel.close()))
+  }
+  const ids = await Promise.all(
+    listed.map(({ address }) =>
+      withTimeout(
+        unlessGone(() => idAt(address)),
+        ID_WITHIN_MS,
+      ),
+    ),
+  )
+  return listed.filter((each, at) => !isOtherSentinel(each, ids[at])).map(({ address }) => address)
 }
 
 /** The replicas that the sentinels know. Unlike a primary, they also name those that are down, and a primary that they have replaced. */

@@ -77,7 +77,7 @@ export class LiveSource {
       try {
         if (sentinels !== undefined) {
           address = await findPrimary(sentinels, this.access.sentinels)
-          await refuseUnrelated(address, sentinels, this.access, true)
+          await refuseUnrelated(address, sentinels, this.access)
         }
         ;({ node: this.node, feed: this.feed } = await openPrimary(
           { ...this.place, host: address.host, port: address.port },

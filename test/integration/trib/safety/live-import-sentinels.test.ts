@@ -78,7 +78,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'a live import beside a planned failo
         const before = await connectionCount()
         await until(
           'it has tried that server several times',
-          async () => (await connectionCount()) > before + 10,
+          async () => (await connectionCount()) > before + 6,
           60_000,
         )
         expect([await cluster.keyTotal(), run.output.includes('Copying 2 keys')]).toEqual([1, false])

@@ -76,10 +76,8 @@ describe.each(KINDS)('trib switchover under sentinels, on %s', { timeout: 180_00
     const [primary, successor, hidden] = nodes
     const rules = async () => (await diagnoseLive([addressOf(sentinels[0])], { sampleMs: 0 })).map(({ rule }) => rule)
     await hidden.call('config', 'set', 'replica-announced', 'no')
-    await until(
-      'it is not listed',
-      async () => (await sentinels[0].client.call('sentinel', 'replicas', 'main')).length === 1,
-    )
+    for (const { client } of sentinels)
+      await until('it is not listed', async () => (await client.call('sentinel', 'replicas', 'main')).length === 1)
     expect(await rules()).not.toContain('unlisted-replica')
     await hidden.call('config', 'set', 'masterauth', 'needless')
     await hidden.call('client', 'kill', 'type', 'master')

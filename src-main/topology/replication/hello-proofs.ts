@@ -1,0 +1,50 @@
+import type { NodePool } from '../../client/node-pool.ts'
+import { formatAddress, type NodeAddress } from '../../shared/address.ts'
+import { isWatchedBy } from '../sentinel/sentinel-hello.ts'
+import type { SentinelRound } from '../sentinel/sentinel-watch.ts'
+import { idOfAddress } from './plain-line.ts'
+import { runIdEvidence } from './run-id.ts'
+import type { ServerProofs } from './server-proofs.ts'
+import { runIdOf } from './server-report.ts'
+import type { Visit } from './server-walk.ts'
+
+/** Proves primaries whose run id the sentinels lack, by the hellos that the sentinels publish there. */
+export class HelloProofs {
+  readonly #proofs: ServerProofs
+  readonly #connections: NodePool
+  /** By node id. */
+  readonly #listening = new Set<string>()
+
+  constructor(proofs: ServerProofs, connections: NodePool) {
+    this.#proofs = proofs
+    this.#connections = connections
+  }
+
+  /** Waits only for a server's first check, so that one without proof does not slow down every round. */
+  async check(
+    { groups, watched }: SentinelRound,
+    visits: ReadonlyMap<string, Visit>,
+    asked: NodeAddress,
+  ): Promise<void> {
+    const checks = watched.map(async ({ address, runId }) => {
+      const [nodeId, visit] = [idOfAddress(address), visits.get(formatAddress(address))]
+      const group = groups.find(({ primaryId, promotedId }) => nodeId === primaryId || nodeId === promotedId)
+      if (group === undefined || visit?.report === undefined || visit === visits.get(formatAddress(asked))) return
+      const verdict = this.#proofs.verdictOn(visit.address)
+      if (
+        verdict === 'same' ||
+        this.#listening.has(nodeId) ||
+        runIdEvidence(runId, runIdOf(visit.report)) !== 'unproven'
+      )
+        return
+      const watchers = { group: group.name, sentinelIds: group.sentinels.map(({ sentinelId }) => sentinelId) }
+      this.#listening.add(nodeId)
+      const listened = isWatchedBy(watchers, address, this.#connections).then((isHeard) => {
+        this.#listening.delete(nodeId)
+        if (isHeard) this.#proofs.accept(visit.address)
+      })
+      if (verdict === undefined) await listened
+    })
+    await Promise.all(checks)
+  }
+}

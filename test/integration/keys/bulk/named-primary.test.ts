@@ -1,0 +1,108 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { slotscope } from '../../../tools/support/program.ts'
+import { isKindMissing } from '../../../tools/support/server-kinds.ts'
+import { until } from '../../../tools/support/until.ts'
+import { askSentinel, failOver, keyCounts, KeyspaceServers, PASSWORDS } from '../keyspaces/keyspace-lab.ts'
+import { BulkLab } from './bulk-lab.ts'
+
+const KIND = 'redis-8.8'
+const CREATE = { kind: 'create', member: { type: 'string', value: { text: 'v', as: 'text' } } }
+const LOGINS = { password: PASSWORDS.servers, sentinelPassword: PASSWORDS.sentinels }
+const at = (port) => ({ host: '127.0.0.1', port })
+const leading = (from, to) => [{ announced: at(from), actual: at(to) }]
+
+describe.skipIf(isKindMissing(KIND, 'the primary that sentinels name'))('the primary that sentinels name', () => {
+  const servers = new KeyspaceServers(KIND)
+  let lab: BulkLab
+
+  beforeAll(async () => void (lab = await BulkLab.open()))
+  afterAll(async () => {
+    await lab.close()
+    await servers.close()
+  })
+
+  /** One key through the window and one through a shell, each on a new connection. @returns what they said */
+  function write(port: number, natMap = []): Promise<string[]> {
+    const inWindow = async () => {
+      const connectionId = await lab.connect(port, { ...LOGINS, natMap })
+      const result = await lab.page.call('values.edit', { connectionId, key: 'window', edit: CREATE })
+      return result.ok ? result.value : result.message
+    }
+    const inShell = async () => {
+      const name = `group-${port}`
+      await lab.page.value('profile.save', { name, ...at(port), sentinelGroup: 'shop', natMap })
+      const logins = ['--no-auth-warning', '-a', PASSWORDS.servers, '--sentinel-pass', PASSWORDS.sentinels]
+      const env = { SLOTSCOPE_HOME: lab.home, XDG_DATA_HOME: lab.home }
+      const { stdout, stderr } = await slotscope(['cli', '--connection', name, ...logins, 'set', 'shell', 'v'], { env })
+      return (stdout + stderr).trim()
+    }
+    return Promise.all([inWindow(), inShell()])
+  }
+
+  /** The sentinel may not run INFO there, so it stays as it is in the seconds after a failover. */
+  async function withoutRunId() {
+    const primary = await servers.locked()
+    await primary.call('acl', 'setuser', 'watcher', 'on', `>${PASSWORDS.servers}`, '&*', '+@all', '-info')
+    const port = await servers.sentinel({})
+    await primary.call('acl', 'setuser', 'default', '-info')
+    await askSentinel(port, 'monitor', 'shop', '127.0.0.1', String(primary.port), '1')
+    await askSentinel(port, 'set', 'shop', 'auth-user', 'watcher', 'auth-pass', PASSWORDS.servers)
+    await primary.call('acl', 'setuser', 'default', '+info')
+    return { primary, port }
+  }
+
+  it('is proven by their hello while they have no run id', async () => {
+    const { primary, port } = await withoutRunId()
+    expect([await write(port), await keyCounts(primary), String(await askSentinel(port, 'master', 'shop'))]).toEqual([
+      ['done', 'OK'],
+      { 0: 2 },
+      expect.stringContaining(',runid,,'),
+    ])
+  })
+
+  it('is not a server that other sentinels watch under that name', { timeout: 60_000 }, async () => {
+    const [{ primary, port }, other] = await Promise.all([withoutRunId(), servers.locked()])
+    await servers.sentinel({ shop: other })
+    const refusal = expect.stringContaining('can’t be checked')
+    expect([await write(port, leading(primary.port, other.port)), await keyCounts(other)]).toEqual([
+      [refusal, refusal],
+      {},
+    ])
+  })
+
+  it.each([
+    ['is written to', false],
+    ['is not an unrelated server', true],
+  ])('%s right after a failover', { timeout: 90_000 }, async (_, isAstray) => {
+    const [primary, other] = await Promise.all([servers.locked(), servers.locked()])
+    const replica = await servers.locked(primary)
+    const port = await servers.sentinel({ shop: primary })
+    await failOver(port, 'shop', replica)
+    await until('the failover is over', async () =>
+      String(await askSentinel(port, 'master', 'shop')).includes(`port,${replica.port},`),
+    )
+    const said = await write(port, isAstray ? leading(replica.port, other.port) : [])
+    const refusal = expect.stringMatching(/can’t be checked|leads to another server/)
+    expect([said, await keyCounts(other), await keyCounts(replica)]).toEqual(
+      isAstray ? [[refusal, refusal], {}, {}] : [['done', 'OK'], {}, { 0: 2 }],
+    )
+  })
+
+  it('is not that of an unrelated sentinel at the address of one of theirs', { timeout: 90_000 }, async () => {
+    const [primary, other] = await Promise.all([servers.locked(), servers.locked()])
+    const replica = await servers.locked(other)
+    const [port, peer, stranger] = await Promise.all(
+      [primary, primary, other].map((shop) => servers.sentinel({ shop })),
+    )
+    // That gives the stranger the higher epoch.
+    await failOver(stranger, 'shop', replica)
+    await until('they know each other', async () =>
+      String(await askSentinel(port, 'sentinels', 'shop')).includes(`,${peer},`),
+    )
+    expect([await write(port, leading(peer, stranger)), await keyCounts(primary), await keyCounts(replica)]).toEqual([
+      ['done', 'OK'],
+      { 0: 2 },
+      {},
+    ])
+  })
+})
