@@ -6,10 +6,10 @@ import { bytesFromText } from '../shared/text.ts'
 /** A connection failure, worded as in redis-cli. Source: redis-cli.c, cliConnect and cliPrintContextError. */
 export function connectFailureLine(error: unknown): Bytes {
   if (!(error instanceof ConnectFailure)) throw error
-  return bytesFromText(textOf(error))
+  return bytesFromText(connectFailureText(error))
 }
 
-function textOf(error: ConnectFailure): string {
+export function connectFailureText(error: ConnectFailure): string {
   const { host, port } = error.address
   const detail = english(error.detail)
   switch (error.reason) {

@@ -5,7 +5,7 @@ import { askClusterNodes } from '../../client/replies/nodes-substitute.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import { mapConcurrently } from '../../shared/concurrency.ts'
 import { preferredEndpointType, withPreferredEndpoints } from '../../client/replies/preferred-endpoints.ts'
-import { connectFailureLine } from '../connect-failure-line.ts'
+import { connectFailureText } from '../connect-failure-line.ts'
 import { safeLine } from '../../shared/quoting/screen-safety.ts'
 import type { TerminalLink } from '../terminal-link.ts'
 import { factsOf, type Fact } from './answer-facts.ts'
@@ -83,7 +83,7 @@ async function answerOf(
   } catch (error) {
     if (!(error instanceof ConnectFailure)) throw error
     onFailure?.('unanswered')
-    return [{ label: '', value: safeLine(connectFailureLine(error)) }]
+    return [{ label: '', value: safeLine(connectFailureText(error)) }]
   }
 }
 
