@@ -50,11 +50,12 @@ function connectionOf(fields: EntryFields, pathOf: (text: string) => string): Fo
     secrets: { ...logins.secrets, sshPassword: ssh?.text('password'), sshPassphrase: ssh?.text('passphrase') },
     inlineFiles,
     notCarried: [
+      ...(isSentinel ? fields.drop(['nodes']) : []),
       ...(known === undefined && environment !== 'unspecified' ? ['environment'] : []),
       ...(asciiLower(fields.text('compressor') ?? 'none') === 'none' ? [] : ['compressor']),
     ],
     bookkeeping: [
-      ...fields.drop(BOOKKEEPING),
+      ...fields.drop(BOOKKEEPING.filter((name) => !isSentinel || name !== 'nodes')),
       ...[ca, client, ssh].flatMap((part) => part?.drop(['id', 'name']) ?? []),
     ],
   }

@@ -54,7 +54,20 @@ function connectionOfLine(line: string): Found {
   const found = connectionOfAddresses(
     rest.replace(/["'`<]$/.test(before) ? /["'`>][,;]?$/ : isConnectionString ? /,$/ : /[,;]$/, ''),
   )
+  if (URL_AT.test(rest) && hasFurtherColumn(rest, found)) throw new EntryRefusal(savedMessages.badUrl)
   return { ...found, profile: { ...found.profile, name: name || undefined } }
+}
+
+/** A word after a comma that was taken for a host, although it has no port and the URL does not go on behind it. */
+function hasFurtherColumn(url: string, { profile }: Found): boolean {
+  const words = url
+    .split(',')
+    .slice(1)
+    .map((part) => /^\s*([^/?#;]*)/.exec(part)![1]!.trim().toLowerCase())
+  return (
+    !/[/?]/.test(url.slice(url.lastIndexOf(','))) &&
+    (profile.seeds ?? []).slice(1).some(({ host }) => words.includes(host.toLowerCase()))
+  )
 }
 
 /** Reads what the form's address field takes. @throws EntryRefusal */

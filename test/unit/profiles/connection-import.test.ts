@@ -188,6 +188,8 @@ describe('an entry that would be plainer, more powerful or elsewhere', () => {
     [own({ seeds, read_only: true }), 'read_only cannot be carried over'],
     [own({ seeds, natMap: [{ announced: seeds[0] }] }), 'natMap.0 has a value'],
     [own({ seeds, passwordCommand: 'echo \u202ex' }), 'passwordCommand has a value'],
+    ['prod,redis://h:1,secret-x', 'neither a URL'],
+    ['prod,rediss://h:1/2,production,read-only', 'neither a URL'],
     ['redis://secret-lone@h:1', 'a user or a password'],
     ['redis-cli --tls -a secret-x -u redis://h:1', 'neither a URL'],
     ['rediss://h:1?sslrootcert=ca.crt', 'sslrootcert cannot be carried over'],
