@@ -69,11 +69,17 @@ async function traceAll(
 }
 
 async function traceOver(
-  { seed, credentials, path, db }: OpenTarget,
+  { seed, credentials, path, db, sentinelGroup }: OpenTarget,
   command: readonly string[],
   options: TraceOptions,
   io: CliIo,
 ): Promise<number> {
+  if (sentinelGroup !== undefined) {
+    io.stderr.write(
+      'slotscope trace: this connection leads to sentinels. For their primary, use slotscope cli --trace.\n',
+    )
+    return 1
+  }
   const directory = new TopologyWatch({ seed, credentials, path })
   const mode = options.table === undefined ? options.mode : 'smart'
   const client = new ClusterClient({ seed, mode, credentials, directory, path, db })

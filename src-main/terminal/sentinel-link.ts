@@ -1,4 +1,4 @@
-import { RUN_ID_SHOWS_WITHIN_MS } from '../topology/replication/run-id.ts'
+import { isJustStarted, RUN_ID_SHOWS_WITHIN_MS } from '../topology/replication/run-id.ts'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { asciiLower } from '../shared/ascii.ts'
 import type { Bytes } from '../shared/bytes.ts'
@@ -30,8 +30,13 @@ export class SentinelLink implements TerminalLink {
   private db = 0
   private inTransaction = false
   private opening: Promise<OpenedLink> | undefined
+  private openingAt: NodeAddress | undefined
   /** The user typed `connect HOST PORT`, and stays there. */
   private isElsewhere = false
+  /** The server could not say who it is, as while it is busy or waits for a login. */
+  private isUnchecked = false
+  /** The sentinels may yet learn the run id of the server that was refused last. */
+  private mayBeProvenSoon = false
 
   constructor(inner: TerminalLink, finder: PrimaryFinder) {
     this.inner = inner
@@ -63,7 +68,7 @@ export class SentinelLink implements TerminalLink {
     if (address !== undefined) this.isElsewhere = true
     if (this.isElsewhere) return this.inner.open(db, address)
     this.opening ??= this.openPrimary().finally(() => {
-      this.opening = undefined
+      this.opening = this.openingAt = undefined
     })
     return this.opening
   }
@@ -71,6 +76,7 @@ export class SentinelLink implements TerminalLink {
   /** A server that has become a replica refuses to write. Then nothing has happened yet, so the command can go to the new primary. */
   async send(args: readonly Bytes[], onRedirect: (redirect: FollowedRedirect) => void): Promise<RespValue> {
     if ((this.movedTo !== undefined || this.opening !== undefined) && !this.inTransaction) await this.reopen()
+    else if (this.isUnchecked && !this.isElsewhere && !this.inTransaction) await this.checkedInfo(this.address)
     const reply = await this.inner.send(args, onRedirect)
     this.noteTransaction(args, reply)
     if (reply.type !== 'error' || !reply.message.startsWith('READONLY') || this.inTransaction || this.isElsewhere)
@@ -145,7 +151,7 @@ export class SentinelLink implements TerminalLink {
   }
 
   private move(primary: NodeAddress): void {
-    if (this.isElsewhere || sameAddress(primary, this.address)) return
+    if (this.isElsewhere || sameAddress(primary, this.openingAt ?? this.address)) return
     this.movedTo = primary
     this.movedListener?.(primary)
   }
@@ -154,15 +160,15 @@ export class SentinelLink implements TerminalLink {
     const startMs = performance.now()
     const isPast = (limitMs: number): boolean => performance.now() - startMs > limitMs
     for (;;) {
-      const primary = await this.finder.find()
+      const primary = (this.openingAt = await this.finder.find())
       this.movedTo = undefined
+      this.mayBeProvenSoon = false
       try {
         const opened = await this.inner.open(this.db, primary, true)
         const info = await this.checkedInfo(primary)
         if (opened.problems.length > 0 || (await this.isPrimary(info)) || isPast(RETRY_TIMEOUT_MS)) return opened
       } catch (error) {
-        const isUnproven = error instanceof ConnectFailure && error.reason === 'unproven-server'
-        if (isPast(isUnproven ? RUN_ID_SHOWS_WITHIN_MS : RETRY_TIMEOUT_MS)) throw error
+        if (isPast(this.mayBeProvenSoon ? RUN_ID_SHOWS_WITHIN_MS : RETRY_TIMEOUT_MS)) throw error
       }
       await sleep(TRY_AGAIN_MS)
     }
@@ -176,6 +182,8 @@ export class SentinelLink implements TerminalLink {
       const info = infoFields(reply)
       const { credentials, tls, path } = this.access
       const doubt = await this.finder.doubtAbout(primary, info, { credentials, tls, path })
+      this.isUnchecked = reply.type === 'error' && !/^(NOPERM|ERR)\b/.test(reply.message)
+      this.mayBeProvenSoon = doubt === 'unproven' || (doubt === 'other' && isJustStarted(info))
       if (doubt !== undefined) throw failureOfDoubt(doubt, primary)
       return info
     } catch (error) {

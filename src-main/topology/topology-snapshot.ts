@@ -28,6 +28,7 @@ export interface Sightings {
   readonly pods?: ReadonlyMap<string, PodPlace | undefined> | undefined
   /** By node id. */
   readonly doubts?: ReadonlyMap<string, ServerDoubt> | undefined
+  readonly runIds?: ReadonlyMap<string, string> | undefined
 }
 
 /** Builds the topology from one round. Pure: equal sightings give equal topologies. */
@@ -109,6 +110,7 @@ function nodeOf(line: ClusterNodeLine, sightings: Sightings): TopologyNode {
     replicationLagBytes: lagOf(line, sightings.probes),
     replication: replicationOf(line, sightings),
     doubt,
+    runId: sightings.runIds?.get(line.nodeId),
     version: probe?.version === undefined ? undefined : visibleText(probe.version),
     server: probe?.server === undefined ? undefined : visibleText(probe.server),
   }

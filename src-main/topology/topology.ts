@@ -85,6 +85,8 @@ export interface TopologyNode {
   readonly replication?: ReplicationFacts | undefined
   /** Only without cluster mode. Its keys are neither read nor written then. */
   readonly doubt?: ServerDoubt | undefined
+  /** Of the server that was checked. Only with replicas or sentinels. */
+  readonly runId?: string | undefined
   readonly version: string | undefined
   /** "slotscope", "redis" or "valkey"; undefined if unknown. */
   readonly server: string | undefined

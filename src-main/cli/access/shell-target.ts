@@ -127,7 +127,15 @@ export async function answeringSeed(target: OpenTarget): Promise<NodeAddress> {
   const seeds = seedsOf(target)
   if (seeds.length === 1) return target.seed
   return firstToAnswer(seeds, async (seed) => {
-    ;(await target.path.dial(seed, ANSWER_WITHIN_MS)).destroy()
+    // A server that hangs still accepts connections. Any reply will do, also NOAUTH.
+    const connection = await NodeConnection.open({
+      address: seed,
+      path: target.path,
+      onlyReads: true,
+      reachesStray: true,
+      connectTimeoutMs: ANSWER_WITHIN_MS,
+    })
+    await connection.send(['PING'], ANSWER_WITHIN_MS).finally(() => connection.close())
     return seed
   })
 }

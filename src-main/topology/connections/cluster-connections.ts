@@ -13,6 +13,7 @@ import type { SentinelGroup } from '../sentinel/sentinel-data.ts'
 import type { Topology, TopologyNode } from '../topology.ts'
 import type { TopologyWatch } from '../topology-watch.ts'
 import { DataIdentity } from './data-identity.ts'
+import { refuseDoubtful } from './doubtful-server.ts'
 import { Pace } from './pace.ts'
 import type { Destination, Keyspace, NodeLabel } from './connections-data.ts'
 
@@ -263,12 +264,7 @@ export class ClusterConnections {
 
   async #admit(connection: NodeConnection): Promise<NodeConnection> {
     if (this.topology.kind !== 'cluster') {
-      const nodeNow = (): TopologyNode | undefined =>
-        this.topology.nodes.find((node) => sameAddress(node, connection.address))
-      // One that was silent until now has not been compared with what its replica or sentinel says.
-      if (nodeNow()?.answers === false && nodeNow()?.doubt === undefined) await this.refreshTopology()
-      const doubt = nodeNow()?.doubt
-      if (doubt !== undefined) throw failureOfDoubt(doubt, connection.address)
+      await refuseDoubtful(connection, this)
     } else if (this.#identity === undefined) {
       const there = this.topology.nodes.filter((node) => sameAddress(node, connection.address))
       if (there.length > 0 && there.every(({ trouble }) => trouble?.kind === 'wrong-node'))

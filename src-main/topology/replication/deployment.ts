@@ -16,7 +16,7 @@ import { StrayPrimaries, StraySentinels } from './stray-primaries.ts'
 
 export type View = Pick<
   Sightings,
-  'kind' | 'viewOf' | 'lines' | 'clusterInfo' | 'barred' | 'service' | 'sentinelGroups' | 'doubts'
+  'kind' | 'viewOf' | 'lines' | 'clusterInfo' | 'barred' | 'service' | 'sentinelGroups' | 'doubts' | 'runIds'
 >
 
 /** A server that has answered. */
@@ -100,6 +100,7 @@ export class Deployment {
         ...this.#proofs.update(visits, watched, asked, Date.now()),
         ...strayIds.map((nodeId) => [nodeId, 'stray'] as const),
       ]),
+      runIds: isAlone ? undefined : new Map(this.#proofs.runIds),
       clusterInfo: new Map([['cluster_state', stateOf(lines, first.isSentinel)]]),
       sentinelGroups:
         groups.length === 0

@@ -3,12 +3,10 @@ import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import { isWatchedBy } from '../sentinel/sentinel-hello.ts'
 import type { SentinelRound } from '../sentinel/sentinel-watch.ts'
 import { idOfAddress } from './plain-line.ts'
-import { runIdEvidence } from './run-id.ts'
-import type { ServerProofs } from './server-proofs.ts'
-import { runIdOf } from './server-report.ts'
+import { type ServerProofs, watchedEvidence } from './server-proofs.ts'
 import type { Visit } from './server-walk.ts'
 
-/** Proves primaries whose run id the sentinels lack, by the hellos that the sentinels publish there. */
+/** Proves primaries whose run id the sentinels have not read yet, by the hellos that the sentinels publish there. */
 export class HelloProofs {
   readonly #proofs: ServerProofs
   readonly #connections: NodePool
@@ -26,22 +24,23 @@ export class HelloProofs {
     visits: ReadonlyMap<string, Visit>,
     asked: NodeAddress,
   ): Promise<void> {
-    const checks = watched.map(async ({ address, runId }) => {
+    const checks = watched.map(async (server) => {
+      const { address } = server
       const [nodeId, visit] = [idOfAddress(address), visits.get(formatAddress(address))]
       const group = groups.find(({ primaryId, promotedId }) => nodeId === primaryId || nodeId === promotedId)
       if (group === undefined || visit?.report === undefined || visit === visits.get(formatAddress(asked))) return
-      const verdict = this.#proofs.verdictOn(visit.address)
+      const verdict = this.#proofs.verdictOn(visit)
       if (
         verdict === 'same' ||
         this.#listening.has(nodeId) ||
-        runIdEvidence(runId, runIdOf(visit.report)) !== 'unproven'
+        !watchedEvidence(server, watched, visit.report).acceptsHello
       )
         return
       const watchers = { group: group.name, sentinelIds: group.sentinels.map(({ sentinelId }) => sentinelId) }
       this.#listening.add(nodeId)
       const listened = isWatchedBy(watchers, address, this.#connections).then((isHeard) => {
         this.#listening.delete(nodeId)
-        if (isHeard) this.#proofs.accept(visit.address)
+        if (isHeard) this.#proofs.accept(visit)
       })
       if (verdict === undefined) await listened
     })

@@ -1,9 +1,10 @@
-import { formatAddress, type NodeAddress } from '../../shared/address.ts'
+import { formatAddress, sameAddress, type NodeAddress } from '../../shared/address.ts'
 import type { NetworkPath } from '../../client/transport/network-path.ts'
 import type { WatchedServer } from '../sentinel/sentinel-report.ts'
 import { idOfAddress } from './plain-line.ts'
 import type { ServerDoubt } from '../../client/node-trouble.ts'
-import { RUN_ID_SHOWS_WITHIN_MS, runIdEvidence } from './run-id.ts'
+import { type MemberEvidence, memberEvidence } from '../sentinel/member-evidence.ts'
+import { RUN_ID_SHOWS_WITHIN_MS } from './run-id.ts'
 import { runIdOf, type ServerReport } from './server-report.ts'
 import type { Visit } from './server-walk.ts'
 
@@ -16,21 +17,34 @@ type Evidence = 'same' | ServerDoubt | undefined
  */
 export class ServerProofs {
   readonly #path: Pick<NetworkPath, 'isLoopbackElsewhere'>
-  /** By node id. They outlast the witness. */
+  /** By node id. They outlast the witness, but not the server's run id. */
   readonly #verdicts = new Map<string, 'same' | ServerDoubt>()
+  readonly #runIds = new Map<string, string>()
+  readonly #everProven = new Set<string>()
   readonly #contradictedSinceMs = new Map<string, number>()
 
   constructor(path: Pick<NetworkPath, 'isLoopbackElsewhere'>) {
     this.#path = path
   }
 
-  verdictOn(address: NodeAddress): Evidence {
-    return this.#verdicts.get(idOfAddress(address))
+  /** The run ids to which the verdicts apply, by node id. */
+  get runIds(): ReadonlyMap<string, string> {
+    return this.#runIds
   }
 
-  /** Takes a proof that was found another way. */
-  accept(address: NodeAddress): void {
-    this.#verdicts.set(idOfAddress(address), 'same')
+  verdictOn({ address, report }: Visit): Evidence {
+    const nodeId = idOfAddress(address)
+    if (report?.runId && this.#runIds.get(nodeId) !== report.runId) {
+      this.#runIds.set(nodeId, report.runId)
+      this.#verdicts.delete(nodeId)
+    }
+    return this.#verdicts.get(nodeId)
+  }
+
+  /** Takes a proof that was found another way, unless another server has answered there since. */
+  accept({ address, report }: Visit): void {
+    const nodeId = idOfAddress(address)
+    if ((this.#runIds.get(nodeId) ?? '') === report?.runId) this.#judge(address, 'same', 0)
   }
 
   /** Takes the answers of one round. @returns the doubts by node id */
@@ -40,22 +54,36 @@ export class ServerProofs {
     asked: NodeAddress,
     nowMs: number,
   ): ReadonlyMap<string, ServerDoubt> {
-    const found = new Map<Visit, Evidence>()
-    for (const { address, runId, primary } of watched) {
-      const visit = visits.get(formatAddress(address))
-      if (visit?.report === undefined) continue
-      const evidence = runIdEvidence(runId, runIdOf(visit.report))
-      // Nothing is written to a replica, and it is checked again when it takes writes.
-      const isReplica = primary !== undefined && visit.report.primary !== undefined
-      found.set(visit, evidence === 'unproven' && isReplica ? undefined : evidence)
+    for (const visit of visits.values()) this.verdictOn(visit)
+    const told = new Map<Visit, Evidence>()
+    // Where two addresses lead to one server, what is said of the primary counts.
+    for (const server of watched.toSorted((a, b) => Number(!a.primary) - Number(!b.primary))) {
+      const visit = visits.get(formatAddress(server.address))
+      if (visit?.report !== undefined) told.set(visit, this.#toldEvidence(server, watched, visit))
     }
     // The asked server's word counts more, since the sentinels may be strangers too.
-    for (const [visit, evidence] of this.#chainFrom(visits.get(formatAddress(asked)), visits))
-      found.set(visit, evidence ?? found.get(visit))
-    for (const [{ address }, evidence] of found) this.#judge(address, evidence, nowMs)
+    const chain = this.#chainFrom(visits.get(formatAddress(asked)), visits)
+    for (const visit of new Set([...told.keys(), ...chain.keys()])) {
+      const evidence = chain.get(visit) ?? told.get(visit)
+      if (evidence === 'other' && chain.get(visit) === undefined)
+        this.#verdicts.set(idOfAddress(visit.address), evidence)
+      else this.#judge(visit.address, evidence, nowMs)
+    }
     return new Map(
       [...this.#verdicts].flatMap(([nodeId, verdict]) => (verdict === 'same' ? [] : [[nodeId, verdict] as const])),
     )
+  }
+
+  #toldEvidence(server: WatchedServer, watched: readonly WatchedServer[], visit: Visit): Evidence {
+    const { verdict } = watchedEvidence(server, watched, visit.report!)
+    const isOutdated =
+      verdict === 'other' &&
+      visit.report!.isJustStarted === true &&
+      !watched.some(({ runId }) => runId === visit.report!.runId)
+    const evidence = isOutdated && this.#everProven.has(idOfAddress(visit.address)) ? 'unproven' : verdict
+    // Nothing is written to a replica, and it is checked again when it takes writes.
+    const isReplica = server.primary !== undefined && visit.report!.primary !== undefined
+    return evidence === 'unproven' && isReplica ? undefined : evidence
   }
 
   /** The asked server, the one that it copies, and so on. */
@@ -78,6 +106,7 @@ export class ServerProofs {
     const before = this.#verdicts.get(nodeId)
     if (evidence !== 'other') this.#contradictedSinceMs.delete(nodeId)
     else if (!this.#contradictedSinceMs.has(nodeId)) this.#contradictedSinceMs.set(nodeId, nowMs)
+    if (evidence === 'same') this.#everProven.add(nodeId)
     if (evidence === 'same') this.#verdicts.set(nodeId, evidence)
     else if (
       evidence === 'other' &&
@@ -87,6 +116,17 @@ export class ServerProofs {
     else if (before === undefined && (evidence === 'unproven' || this.#path.isLoopbackElsewhere(address)))
       this.#verdicts.set(nodeId, 'unproven')
   }
+}
+
+/** What the sentinels' rows say of the server that answers at the address of one. */
+export function watchedEvidence(
+  server: WatchedServer,
+  watched: readonly WatchedServer[],
+  report: ServerReport,
+): MemberEvidence {
+  const primaryOf = ({ address, primary }: WatchedServer): NodeAddress => primary ?? address
+  const others = watched.filter((other) => other !== server && sameAddress(primaryOf(other), primaryOf(server)))
+  return memberEvidence(server.runId, others, { runId: runIdOf(report), isJustStarted: report.isJustStarted })
 }
 
 /** Without INFO, all that shows is whether the source has replicas at all. */

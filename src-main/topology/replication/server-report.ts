@@ -3,7 +3,7 @@ import { parseInfoFields, isSentinelInfo } from '../../client/replies/info.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { askHello, askList, askText } from '../ask.ts'
 import { historyIdsIn } from './replication-info.ts'
-import { NO_RUN_ID, ownRunId } from './run-id.ts'
+import { isJustStarted, NO_RUN_ID, ownRunId } from './run-id.ts'
 
 type Fields = ReadonlyMap<string, string>
 
@@ -16,6 +16,7 @@ export interface ServerReport {
   readonly runId: string
   /** It has none, although it answers INFO. */
   readonly lacksRunId?: boolean
+  readonly isJustStarted?: boolean
   /** Its replication id, and the one before its last promotion. */
   readonly historyIds?: readonly string[] | undefined
   readonly isSentinel: boolean
@@ -56,6 +57,7 @@ export function reportOfInfo(info: Fields): ServerReport {
   return {
     runId: info.get('run_id') ?? '',
     ...(ownRunId(info) === NO_RUN_ID && { lacksRunId: true }),
+    ...(info.has('uptime_in_seconds') && isJustStarted(info) && { isJustStarted: true }),
     historyIds: info.has('master_replid') ? historyIdsIn(info) : undefined,
     isSentinel: isSentinelInfo(info),
     primary: info.get('role') === 'slave' ? primary : undefined,

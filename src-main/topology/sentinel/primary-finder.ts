@@ -1,24 +1,21 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { bytesFromText, textFromBytes } from '../../shared/text.ts'
-import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
+import { textFromBytes } from '../../shared/text.ts'
+import type { RespValue } from '../../resp/reply-value.ts'
 import { formatAddress, sameAddress, type NodeAddress } from '../../shared/address.ts'
-import { ConnectFailure, failureOfDoubt, failureOfReply } from '../../client/connect-failure.ts'
+import { withTimeout } from '../../shared/timeout.ts'
+import { ConnectFailure, failureOfDoubt, failureOfReply, unlessLost } from '../../client/connect-failure.ts'
 import { firstToAnswer } from '../../client/transport/seeds.ts'
 import type { NetworkPath } from '../../client/transport/network-path.ts'
 import type { Credentials } from '../../client/credentials.ts'
 import { clientMessages } from '../../client/messages.ts'
 import { NodeConnection } from '../../client/node-connection.ts'
 import type { ServerDoubt } from '../../client/node-trouble.ts'
-import { toldRunId } from '../replication/run-id.ts'
-import { addressOf } from '../replication/server-report.ts'
-import { fieldsOf } from '../ask.ts'
-import { topologyMessages } from '../messages.ts'
-import { fieldMap } from '../../client/commands/key-spec.ts'
 import type { NodeAccess } from '../../client/target.ts'
-import { isOtherSentinel, sentinelsIn } from './listed-addresses.ts'
-import { evidenceOn } from './named-primary.ts'
-import type { OtherSentinel } from './sentinel-report.ts'
+import { topologyMessages } from '../messages.ts'
+import { isOtherSentinel } from './listed-addresses.ts'
+import { evidenceOn, type NamedPrimary, namedPrimaryIn, questionsAbout } from './named-primary.ts'
 import { byPrecedence, isDecidedAmong, type PodChoice } from './precedence.ts'
+import { PrimaryPoll } from './primary-poll.ts'
 
 export interface PrimaryFinderOptions {
   /** The name under which the sentinels watch the primary. */
@@ -29,32 +26,21 @@ export interface PrimaryFinderOptions {
   readonly credentials?: Credentials | undefined
 }
 
-interface Answer extends PodChoice {
-  /** The reply to SENTINEL MASTER. */
-  readonly master: RespValue
-  readonly sentinelId: string
-  readonly listed: readonly OtherSentinel[]
-}
+type Answer = NamedPrimary & PodChoice
 
 /** A sentinel asks the replica that it promotes once a second, and then tells the others. */
 export const PROMOTION_SHOWS_WITHIN_MS = 2000
 const TIMEOUT_MS = 3000
-const LISTEN_AGAIN_MS = 1000
+/** For the other sentinels, beyond twice the time that the first has taken. Through a port forward they never answer. */
+const OTHERS_WITHIN_MS = 1000
 
 /** Asks sentinels for the address of a primary, as their clients do, and tells when it changes. */
 export class PrimaryFinder {
   readonly #options: PrimaryFinderOptions
   #sentinels: readonly NodeAddress[]
-  #listener: ((primary: NodeAddress) => void) | undefined
-  #ear: NodeConnection | undefined
-  #timer: NodeJS.Timeout | undefined
-  #closed = false
-  /** As the sentinel that answered last knows them, itself included. */
-  #listed: readonly OtherSentinel[] = []
-  /** Of the primary, as the sentinel last read it. */
-  #told:
-    | { readonly address: NodeAddress | undefined; readonly runId: string | undefined; readonly isFailingOver: boolean }
-    | undefined
+  #poll: PrimaryPoll | undefined
+  /** The answer that counted last. */
+  #told: Answer | undefined
 
   constructor(options: PrimaryFinderOptions) {
     this.#options = options
@@ -69,30 +55,20 @@ export class PrimaryFinder {
   async find(): Promise<NodeAddress> {
     const { path } = this.#options
     const inPods = this.#sentinels.map((one) => path.pods?.sentinelsBeside(one) ?? []).find((all) => all.length > 1)
-    const { sentinel, sentinelId, listed, primary, others, master } = await (inPods === undefined
-      ? firstToAnswer(this.#sentinels, (one) => this.#ask(one))
-      : this.#askAll(inPods))
-    this.#learn(sentinel, others)
-    this.#listed = [{ address: sentinel, sentinelId }, ...listed]
-    this.#noteRunId(master)
-    if (path.isForeign(primary)) throw new ConnectFailure('foreign', primary, clientMessages.notAsked)
-    return primary
+    const told = await (inPods === undefined ? this.#askMajority() : this.#askAll(inPods))
+    this.#learn(told)
+    this.#told = told
+    if (path.isForeign(told.primary)) throw new ConnectFailure('foreign', told.primary, clientMessages.notAsked)
+    return told.primary
   }
 
-  /** Whether the server that answers from here, with this INFO, may be another than the one that `find` has just named. */
+  /** Whether the server that answers from here, with this INFO, may be another than the one that `find` has named. */
   async doubtAbout(
     primary: NodeAddress,
     info: ReadonlyMap<string, string>,
     access: NodeAccess,
   ): Promise<ServerDoubt | undefined> {
-    const { address, runId } = this.#told!
-    const named = {
-      primary,
-      runId: address && (sameAddress(address, primary) ? runId : ''),
-      group: this.name,
-      sentinelIds: this.#listed.map(({ sentinelId }) => sentinelId),
-    }
-    const evidence = await evidenceOn(named, info, access)
+    const evidence = await evidenceOn({ ...this.#told!, primary }, info, access)
     if (evidence === undefined) return this.#options.path.isLoopbackElsewhere(primary) ? 'unproven' : undefined
     return evidence === 'same' ? undefined : evidence
   }
@@ -100,28 +76,71 @@ export class PrimaryFinder {
   /** Whether what this server has taken until now will last. A primary that is being replaced takes writes for some seconds more. @throws ConnectFailure */
   async staysPrimary(primary: NodeAddress): Promise<boolean> {
     // Only the sentinel that leads a failover knows of it at once.
-    if (this.#sentinels.length > 1 || this.#told?.address === undefined) await sleep(PROMOTION_SHOWS_WITHIN_MS)
+    if (this.#sentinels.length > 1 || !this.#told?.members.length) await sleep(PROMOTION_SHOWS_WITHIN_MS)
     if (!sameAddress(await this.find(), primary)) return false
-    const told = this.#told!
-    return !told.isFailingOver || !sameAddress(told.address!, primary)
+    const { replaced } = this.#told!
+    return replaced === undefined || !sameAddress(replaced, primary)
   }
 
-  /** Calls `listener` with the new primary after each failover, as soon as a sentinel tells it. */
+  /** Calls `listener` with the new primary after each failover, as soon as a sentinel names it. */
   onSwitch(listener: (primary: NodeAddress) => void): void {
-    this.#listener = listener
-    void this.#listen()
+    let known: NodeAddress | undefined
+    const poll = new PrimaryPoll({
+      group: this.name,
+      sentinels: () => (this.#told === undefined ? [] : this.#sentinels),
+      open: (sentinel) => this.#open(sentinel),
+      onNamed: async (named) => {
+        // One that is cut off from the others names the primary that they have replaced.
+        const primary = sameAddress(named, this.#told!.primary) ? named : await unlessLost(this.find())
+        if (primary === undefined || this.#poll !== poll || this.#options.path.isForeign(primary)) return false
+        if (known === undefined || !sameAddress(primary, known)) listener((known = primary))
+        return sameAddress(named, primary)
+      },
+    })
+    this.#poll = poll
   }
 
   close(): void {
-    this.#closed = true
-    clearTimeout(this.#timer)
-    this.#ear?.close()
+    this.#poll?.close()
+    this.#poll = undefined
+  }
+
+  /** A failover takes a majority, so among the answers of any majority is one that knows of it. */
+  async #askMajority(): Promise<Answer> {
+    const startMs = performance.now()
+    const first = await firstToAnswer(this.#sentinels, (one) => this.#ask(one, this.#told))
+    const limitMs = OTHERS_WITHIN_MS + 2 * (performance.now() - startMs)
+    this.#learn(first)
+    const answers = new Map([[first.sentinelId || formatAddress(first.sentinel), first]])
+    const others = this.#sentinels.slice(1)
+    const { promise: hasMajority, resolve } = Promise.withResolvers<void>()
+    const isMajority = (): boolean => answers.size * 2 > Math.max(others.length, first.listed.length) + 1
+    const asked = others.map(async (sentinel) => {
+      const answer = await unlessLost(this.#ask(sentinel, first))
+      if (answer !== undefined && this.#isPeer(answer, first))
+        answers.set(answer.sentinelId || formatAddress(sentinel), answer)
+      if (isMajority()) resolve()
+    })
+    await withTimeout(Promise.race([hasMajority, Promise.all(asked)]), limitMs)
+    // The one that leads a failover knows most of it.
+    const latest = byPrecedence([...answers.values()].sort((a, b) => Number(!!b.replaced) - Number(!!a.replaced)))[0]!
+    const isOutdated = !isMajority() && latest.configEpoch < (this.#told?.configEpoch ?? 0)
+    return isOutdated && !sameAddress(latest.sentinel, this.#told!.sentinel) ? this.#told! : latest
+  }
+
+  /** At a listed address, a sentinel of another deployment may answer from here. */
+  #isPeer({ sentinel, sentinelId }: Answer, { listed }: Answer): boolean {
+    return this.#isGiven(sentinel) || sentinelId === '' || listed.some((other) => other.sentinelId === sentinelId)
+  }
+
+  #isGiven(sentinel: NodeAddress): boolean {
+    return this.#options.sentinels.some((given) => sameAddress(given, sentinel))
   }
 
   /** A pod may come back with its first configuration, and then names a primary that the others have replaced. */
   async #askAll(sentinels: readonly NodeAddress[]): Promise<Answer> {
     const [answers, failures]: [Answer[], ConnectFailure[]] = [[], []]
-    for (const outcome of await Promise.allSettled(sentinels.map((one) => this.#ask(one)))) {
+    for (const outcome of await Promise.allSettled(sentinels.map((one) => this.#ask(one, undefined)))) {
       if (outcome.status === 'fulfilled') answers.push(outcome.value)
       else if (outcome.reason instanceof ConnectFailure) failures.push(outcome.reason)
       else throw outcome.reason
@@ -133,88 +152,22 @@ export class PrimaryFinder {
     return byPrecedence(answers)[0]!
   }
 
-  async #ask(sentinel: NodeAddress): Promise<Answer> {
+  /** @param earlier an answer that may list this sentinel */
+  async #ask(sentinel: NodeAddress, earlier: Answer | undefined): Promise<Answer> {
     const connection = await this.#open(sentinel)
-    try {
-      const questions = ['GET-MASTER-ADDR-BY-NAME', 'SENTINELS', 'MASTER'].map((what) => [
-        'SENTINEL',
-        what,
-        bytesFromText(this.name),
-      ])
-      const [found, others, master, id] = await connection.pipeline([...questions, ['SENTINEL', 'MYID']], TIMEOUT_MS)
-      const [sentinelId, listed] = [replyBytes(id) ?? '', sentinelsIn(others)]
-      if (this.#isStranger(sentinel, sentinelId)) throw failureOfDoubt('other', sentinel)
-      return {
-        sentinel,
-        sentinelId,
-        listed,
-        primary: addressIn(found!) ?? fail(sentinel, found!, this.name),
-        configEpoch: Number(replyBytes(fieldMap(master).get('config-epoch')) ?? 0),
-        others: listed.map(({ address }) => address),
-        master: master!,
-      }
-    } finally {
-      connection.close()
-    }
-  }
-
-  #isStranger(sentinel: NodeAddress, ownId: string): boolean {
-    const isAt = (address: NodeAddress): boolean => sameAddress(address, sentinel)
-    return (
-      !this.#options.sentinels.some(isAt) &&
-      isOtherSentinel(
-        this.#listed.find(({ address }) => isAt(address)),
-        ownId,
-      )
-    )
-  }
-
-  /** Listens to one sentinel, and goes on with another when it is gone. */
-  async #listen(): Promise<void> {
-    try {
-      let first: NodeConnection | undefined
-      const ear = await firstToAnswer(this.#sentinels, async (sentinel) => {
-        const connection = await this.#open(sentinel)
-        first ??= connection
-        // A slow sentinel may let us in after another one did.
-        if (connection !== first) connection.close()
-        return first
-      })
-      this.#ear = ear
-      if (this.#closed) return ear.close()
-      ear.startStream(['SUBSCRIBE', '+switch-master'], (message) => this.#hear(message))
-      ear.onClosed(() => this.#listenAgain())
-    } catch {
-      this.#listenAgain()
-    }
-  }
-
-  #listenAgain(): void {
-    if (!this.#closed) this.#timer = setTimeout(() => void this.#listen(), LISTEN_AGAIN_MS)
-  }
-
-  /** `message +switch-master "NAME OLD-IP OLD-PORT NEW-IP NEW-PORT"` */
-  #hear(message: RespValue): void {
-    const [name, , , host, port] = textFromBytes(replyBytes(replyItems(message)?.[2]) ?? '').split(' ')
-    const primary = addressOf(host, port)
-    if (name === this.name && primary !== undefined && !this.#options.path.isForeign(primary)) this.#listener?.(primary)
-  }
-
-  #noteRunId(master: RespValue): void {
-    const fields = fieldsOf((replyItems(master) ?? []).map((field) => textFromBytes(replyBytes(field) ?? '')))
-    this.#told = {
-      address: addressOf(fields.get('ip'), fields.get('port')),
-      runId: toldRunId(fields),
-      isFailingOver: fields.get('flags')?.includes('failover_in_progress') === true,
-    }
+    const replies = await connection.pipeline(questionsAbout(this.name), TIMEOUT_MS).finally(() => connection.close())
+    const named = namedPrimaryIn(this.name, replies) ?? fail(sentinel, replies.at(-1)!, this.name)
+    const listed = earlier?.listed.find(({ address }) => sameAddress(address, sentinel))
+    if (!this.#isGiven(sentinel) && isOtherSentinel(listed, named.sentinelId)) throw failureOfDoubt('other', sentinel)
+    return { ...named, sentinel, others: named.listed.map(({ address }) => address) }
   }
 
   /** Puts the sentinel that answered first, since the next question is likely to succeed there. */
-  #learn(answering: NodeAddress, named: readonly NodeAddress[]): void {
+  #learn({ sentinel, others }: Answer): void {
     const all = [
-      answering,
+      sentinel,
       ...this.#options.sentinels,
-      ...named.filter((address) => !this.#options.path.isForeign(address)),
+      ...others.filter((address) => !this.#options.path.isForeign(address)),
     ]
     this.#sentinels = [...new Map(all.map((address) => [formatAddress(address), address])).values()]
   }
@@ -223,11 +176,6 @@ export class PrimaryFinder {
     const { path, credentials } = this.#options
     return NodeConnection.open({ address, path, credentials, connectTimeoutMs: TIMEOUT_MS })
   }
-}
-
-function addressIn(reply: RespValue): NodeAddress | undefined {
-  const [host, port] = (replyItems(reply) ?? []).map((part) => textFromBytes(replyBytes(part) ?? ''))
-  return addressOf(host, port)
 }
 
 function fail(sentinel: NodeAddress, reply: RespValue, name: string): never {

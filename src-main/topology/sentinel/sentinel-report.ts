@@ -41,6 +41,8 @@ export interface WatchedServer {
   /** ODOWN: enough sentinels say so. */
   readonly isDown: boolean
   readonly isConnected: boolean
+  /** Not connected, and not because the sentinel has only just learnt of it. */
+  readonly isLost?: boolean | undefined
 }
 
 export interface OtherSentinel {
@@ -50,6 +52,7 @@ export interface OtherSentinel {
 
 /** More than any sentinel watches in practice. Limits what a hostile server can make us read. */
 const MAX_GROUPS = 256
+const CONNECTS_WITHIN_MS = 1000
 
 /**
  * Asks a sentinel for everything that it tells this user. Begins with the words that all versions understand: MASTERS and SLAVES.
@@ -130,7 +133,7 @@ async function groupOf(master: Fields, connection: NodeConnection): Promise<Grou
   }
 }
 
-function watchedIn(fields: Fields, primary: NodeAddress | undefined): WatchedServer | undefined {
+export function watchedIn(fields: Fields, primary: NodeAddress | undefined): WatchedServer | undefined {
   const address = addressOf(fields.get('ip'), fields.get('port'))
   const flags = flagsOf(fields)
   return (
@@ -141,6 +144,7 @@ function watchedIn(fields: Fields, primary: NodeAddress | undefined): WatchedSer
       isSuspected: flags.has('s_down'),
       isDown: flags.has('o_down'),
       isConnected: !flags.has('disconnected'),
+      isLost: (flags.has('disconnected') && countIn(fields, 'role-reported-time') > CONNECTS_WITHIN_MS) || undefined,
     }
   )
 }

@@ -6,7 +6,7 @@ import { NetworkPath } from '../../../client/transport/network-path.ts'
 import { infoFields } from '../../../client/replies/info.ts'
 import { replyBytes } from '../../../resp/reply-value.ts'
 import { addressesIn, isOtherSentinel, sentinelsIn } from '../../../topology/sentinel/listed-addresses.ts'
-import { evidenceOn } from '../../../topology/sentinel/named-primary.ts'
+import { evidenceOn, type NamedPrimary } from '../../../topology/sentinel/named-primary.ts'
 import type { OtherSentinel } from '../../../topology/sentinel/sentinel-report.ts'
 import { PrimaryFinder } from '../../../topology/sentinel/primary-finder.ts'
 import { SENTINEL_SECRETS } from '../../command-line/options.ts'
@@ -17,7 +17,7 @@ import { importMessages } from '../../messages/import.ts'
 import { unlessGone } from '../../verify/holders.ts'
 import { logInAtSource } from '../import-source.ts'
 import { roleOf } from '../source-role.ts'
-import { type SentinelAnswer, sentinelAnswers } from './sentinel-answers.ts'
+import { sentinelAnswers } from './sentinel-answers.ts'
 import { chooseName, watchedNames } from './sentinel-words.ts'
 import type { SourcePlace } from '../../plan/step.ts'
 
@@ -47,7 +47,7 @@ export async function findSource(
   { address, isSentinel, name, db }: WantedSource,
   access: SourceAccess,
 ): Promise<SourcePlace> {
-  if (!isSentinel && !(await isSentinelAt(address, access.servers))) {
+  if (!isSentinel && !(await isSentinelAt(address, access))) {
     if (name !== undefined)
       throw new TribRefusal('BAD_ARGUMENT', [importMessages.noSentinelForName(formatAddress(address))])
     return { ...address, db }
@@ -68,11 +68,14 @@ export async function refuseUnrelated(
   sentinels: NonNullable<SourcePlace['sentinels']>,
   access: SourceAccess,
 ): Promise<void> {
-  const namedWithin = async (timeoutMs?: number): Promise<SentinelAnswer | undefined> => {
+  const namedWithin = async (timeoutMs?: number): Promise<NamedPrimary | undefined> => {
     const answers = (await sentinelAnswers(sentinels, access.sentinels, timeoutMs)).filter((answer) =>
       sameAddress(answer.primary, primary),
     )
-    return answers.find(({ runId }) => runId) ?? answers[0]
+    return (
+      answers.find(({ members }) => members.some(({ address, runId }) => runId && sameAddress(address, primary))) ??
+      answers[0]
+    )
   }
   const named = (await namedWithin()) ?? (await namedWithin(SLOW_ANSWER_MS))
   if (named === undefined) throw failureOfDoubt('unproven', primary)
@@ -111,12 +114,18 @@ export function refuseForeign(named: readonly NodeAddress[], address: NodeAddres
     throw new ConnectFailure('foreign', address, importMessages.foreignMachine)
 }
 
-async function isSentinelAt(address: NodeAddress, access: NodeAccess): Promise<boolean> {
-  const node = await logInAtSource({ ...address, db: 0 }, access)
+/** Whether it is one shows only after the login, and sentinels may have their own. */
+async function isSentinelAt(address: NodeAddress, { servers, sentinels }: SourceAccess): Promise<boolean> {
+  const isSentinelFor = async (access: NodeAccess): Promise<boolean> => {
+    const node = await logInAtSource({ ...address, db: 0 }, access)
+    return (await roleOf(node).finally(() => node.close())).isSentinel
+  }
   try {
-    return (await roleOf(node)).isSentinel
-  } finally {
-    node.close()
+    return await isSentinelFor(servers)
+  } catch (error) {
+    const hasOwnLogin = error instanceof TribRefusal && sentinels.credentials !== servers.credentials
+    if (hasOwnLogin && (await unlessGone(() => isSentinelFor(sentinels)))) return true
+    throw error
   }
 }
 

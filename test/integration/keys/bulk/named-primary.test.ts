@@ -1,13 +1,16 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { connect, createServer } from 'node:net'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { freePorts } from '../../../tools/support/free-ports.ts'
 import { slotscope } from '../../../tools/support/program.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
-import { askSentinel, failOver, keyCounts, KeyspaceServers, PASSWORDS } from '../keyspaces/keyspace-lab.ts'
+import { askOnce, askSentinel, failOver, keyCounts, KeyspaceServers, PASSWORDS } from '../keyspaces/keyspace-lab.ts'
 import { BulkLab } from './bulk-lab.ts'
 
 const KIND = 'redis-8.8'
 const CREATE = { kind: 'create', member: { type: 'string', value: { text: 'v', as: 'text' } } }
 const LOGINS = { password: PASSWORDS.servers, sentinelPassword: PASSWORDS.sentinels }
+const SHELL_LOGINS = ['--no-auth-warning', '-a', PASSWORDS.servers, '--sentinel-pass', PASSWORDS.sentinels]
 const at = (port) => ({ host: '127.0.0.1', port })
 const leading = (from, to) => [{ announced: at(from), actual: at(to) }]
 
@@ -31,9 +34,10 @@ describe.skipIf(isKindMissing(KIND, 'the primary that sentinels name'))('the pri
     const inShell = async () => {
       const name = `group-${port}`
       await lab.page.value('profile.save', { name, ...at(port), sentinelGroup: 'shop', natMap })
-      const logins = ['--no-auth-warning', '-a', PASSWORDS.servers, '--sentinel-pass', PASSWORDS.sentinels]
       const env = { SLOTSCOPE_HOME: lab.home, XDG_DATA_HOME: lab.home }
-      const { stdout, stderr } = await slotscope(['cli', '--connection', name, ...logins, 'set', 'shell', 'v'], { env })
+      const { stdout, stderr } = await slotscope(['cli', '--connection', name, ...SHELL_LOGINS, 'set', 'shell', 'v'], {
+        env,
+      })
       return (stdout + stderr).trim()
     }
     return Promise.all([inWindow(), inShell()])
@@ -81,8 +85,11 @@ describe.skipIf(isKindMissing(KIND, 'the primary that sentinels name'))('the pri
     await until('the failover is over', async () =>
       String(await askSentinel(port, 'master', 'shop')).includes(`port,${replica.port},`),
     )
+    await until('it has read the former primary', async () =>
+      /runid,[0-9a-f]/.test(String(await askSentinel(port, 'replicas', 'shop'))),
+    )
     const said = await write(port, isAstray ? leading(replica.port, other.port) : [])
-    const refusal = expect.stringMatching(/can’t be checked|leads to another server/)
+    const refusal = expect.stringMatching(/can’t be checked|leads to another server|nothing was written/)
     expect([said, await keyCounts(other), await keyCounts(replica)]).toEqual(
       isAstray ? [[refusal, refusal], {}, {}] : [['done', 'OK'], {}, { 0: 2 }],
     )
@@ -104,5 +111,75 @@ describe.skipIf(isKindMissing(KIND, 'the primary that sentinels name'))('the pri
       { 0: 2 },
       {},
     ])
+  })
+
+  it(
+    'is not the former one, although the new one’s address leads there and hellos reach both',
+    { timeout: 90_000 },
+    async () => {
+      const primary = await servers.locked()
+      const replica = await servers.locked(primary)
+      const port = await servers.sentinel({ shop: primary })
+      // So that it stays a primary, however slow the machine is.
+      await primary.call('acl', 'setuser', 'default', '-slaveof', '-replicaof')
+      await failOver(port, 'shop', replica)
+      const refusal = expect.stringMatching(/can’t be checked|leads to another server|nothing was written/)
+      expect([await write(port, leading(replica.port, primary.port)), await keyCounts(primary)]).toEqual([
+        [refusal, refusal],
+        {},
+      ])
+    },
+  )
+
+  it('is not the one that a sentinel names which has missed the failover', { timeout: 90_000 }, async () => {
+    const [primary, former] = await Promise.all([servers.locked(), servers.locked()])
+    const replica = await servers.locked(primary)
+    const ports = await Promise.all([former, primary].map((shop) => servers.sentinel({ shop })))
+    await failOver(ports[1], 'shop', replica)
+    const url = `redis+sentinel://${ports.map((port) => `127.0.0.1:${port}`).join(',')}/shop`
+    const { stdout } = await slotscope(['cli', '-u', url, ...SHELL_LOGINS, 'set', 'shell', 'v'])
+    expect([stdout, await keyCounts(former), await keyCounts(replica)]).toEqual(['OK\n', {}, { 0: 1 }])
+  })
+
+  it('is followed through a failover by a user who may not subscribe', { timeout: 90_000 }, async () => {
+    const primary = await servers.locked()
+    const replica = await servers.locked(primary)
+    const port = await servers.sentinel({ shop: primary })
+    await askOnce(port, PASSWORDS.sentinels, 'acl', 'setuser', 'default', 'resetchannels')
+    // The old primary would otherwise send it on with READONLY.
+    await primary.call('acl', 'setuser', 'default', '-slaveof', '-replicaof')
+    const connectionId = await lab.connect(port, LOGINS)
+    const { terminalId } = await lab.page.value('terminal.open', { connectionId, columns: 80, rows: 24 })
+    const type = (line) => lab.page.value('terminal.input', { terminalId, data: `${line}\r` })
+    await until('it writes', async () => (await type('set before v'), (await keyCounts(primary))[0]))
+    await failOver(port, 'shop', replica)
+    await until(
+      'it writes to the new primary',
+      async () => (await type('set after v'), await askOnce(replica.port, PASSWORDS.servers, 'exists', 'after')),
+      20_000,
+    )
+  })
+
+  it('is not an unrelated server to which its address begins to lead', { timeout: 60_000 }, async () => {
+    const [primary, other] = await Promise.all([servers.locked(), servers.locked()])
+    const [port, [forwardPort]] = await Promise.all([servers.sentinel({ shop: primary }), freePorts(1)])
+    let target = primary
+    const sockets = []
+    const forward = createServer((socket) => {
+      const onward = connect(target.port, '127.0.0.1')
+      sockets.push(...[socket, onward].map((each) => each.on('error', () => undefined)))
+      socket.pipe(onward).pipe(socket)
+    }).listen(forwardPort, '127.0.0.1')
+    const cutSockets = () => sockets.splice(0).forEach((socket) => socket.destroy())
+    onTestFinished(() => void (forward.close(), cutSockets()))
+    const connectionId = await lab.connect(port, { ...LOGINS, natMap: leading(primary.port, forwardPort) })
+    const edit = async (key) => (await lab.page.call('values.edit', { connectionId, key, edit: CREATE })).value
+    expect(await edit('first')).toBe('done')
+    target = other
+    cutSockets()
+    expect([await edit('second'), await edit('third'), await keyCounts(other)]).toEqual([undefined, undefined, {}])
+    target = primary
+    cutSockets()
+    await until('the primary is used again', async () => (await edit('last')) === 'done', 30_000)
   })
 })

@@ -17,7 +17,7 @@ let nodes: MemoryNodes
 let said: Record<string, Said>
 
 beforeEach(() => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'], now: NOW })
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'], now: NOW })
   said = {}
   nodes = new MemoryNodes((words, port) => answerTo(words, port, said))
 })
@@ -76,7 +76,7 @@ describe('asking sentinels for the primary', () => {
     nodes.down.add(11)
     await finder.find()
     await finder.find()
-    expect(nodes.dials).toEqual([11, 11, 12, 12])
+    expect(nodes.dials).toEqual([11, 12, 11, 12, 11, 13, 12, 11, 13])
   })
 
   it.each<[Said, string, string]>([
@@ -103,46 +103,31 @@ describe('asking sentinels for the primary', () => {
 })
 
 describe('waiting for a failover', () => {
-  it('tells the new primary of its own name, unless that is no address or another machine', async () => {
-    const told: unknown[] = []
-    localFinder().onSwitch((primary) => told.push(primary))
-    await pass()
-    nodes.tell(11, OK)
-    for (const text of ['blog h 1 127.0.0.1 5', 'shop h 1', `shop h 1 ${HOST} 6`, 'shop h 1 127.0.0.1 2'])
-      nodes.tell(11, ['message', '+switch-master', text])
-    await pass()
-    expect(told).toEqual([{ host: '127.0.0.1', port: 2 }])
-  })
+  const NAMED = 'SENTINEL GET-MASTER-ADDR-BY-NAME shop'
 
-  it('tries each second until another sentinel can be heard', async () => {
-    finderOf({ sentinels: [nodeAt(11), nodeAt(12)] }).onSwitch(() => undefined)
-    await pass()
-    nodes.down.add(11).add(12)
-    await nodes.hangUp(11)
-    await pass(999)
-    expect(nodes.dials).toEqual([11])
-    await pass(1)
-    nodes.down.delete(12)
+  it('tells each new primary once, also while one sentinel is down', async () => {
+    const [told, finder] = [[], finderOf({ sentinels: [nodeAt(11), nodeAt(12)] })]
+    finder.onSwitch(({ port }) => told.push(port))
+    await finder.find()
     await pass(1000)
-    expect([nodes.dials, subscribed()]).toEqual([
-      [11, 11, 12, 11, 12],
-      ['11 SUBSCRIBE +switch-master', '12 SUBSCRIBE +switch-master'],
-    ])
+    nodes.down.add(11)
+    await nodes.hangUp(11)
+    said[`12 ${NAMED}`] = [HOST, '2']
+    for (let count = 0; count < 8; count++) await pass(250)
+    expect(told).toEqual([1, 2])
   })
 
-  it.each(['connects', 'listens', 'waits to try again'])(
-    'ends for good when it is closed while it %s',
-    async (when) => {
-      const finder = finderOf()
-      finder.onSwitch(() => undefined)
-      if (when !== 'connects') await pass()
-      if (when === 'waits to try again') await nodes.hangUp(11)
-      finder.close()
-      await pass()
-      await pass(5000)
-      expect([nodes.dials, nodes.openCount]).toEqual([[11], 0])
-    },
-  )
+  it.each([0, 250, 1000])('ends for good when it is closed after %i ms', async (afterMs) => {
+    const finder = finderOf()
+    finder.onSwitch(() => undefined)
+    await finder.find()
+    await pass(afterMs)
+    finder.close()
+    await pass()
+    const dialCount = nodes.dials.length
+    await pass(5000)
+    expect([nodes.dials.length, nodes.openCount]).toEqual([dialCount, 0])
+  })
 })
 
 const CALM = {
@@ -475,14 +460,4 @@ describe('a watch of replication', () => {
     await pass()
     expect([await ask(), questions.length]).toEqual([{ report: 'late' }, 2])
   })
-})
-
-it('a sentinel that lets us in after another one did keeps no connection', async () => {
-  nodes = new MemoryNodes((_, port) => (port === 11 ? undefined : OK))
-  const finder = finderOf({ sentinels: [nodeAt(11), nodeAt(12)], credentials: { password: 'secret' } })
-  finder.onSwitch(() => undefined)
-  await pass(300)
-  nodes.tell(11, OK)
-  await pass()
-  expect([subscribed(), nodes.openCount]).toEqual([['12 SUBSCRIBE +switch-master'], 1])
 })
