@@ -11,6 +11,8 @@ import type { Visit } from './server-walk.ts'
 /** Undefined if nothing speaks for or against. */
 type Evidence = 'same' | ServerDoubt | undefined
 
+const WORST_FIRST = ['other', 'unproven', 'same'] as const
+
 /**
  * A replica or a sentinel names a server by an address of its own network. From here that may lead to an unrelated server, as
  * 127.0.0.1:6379 often does. This tells whether the server that answers is the one that they mean.
@@ -56,10 +58,15 @@ export class ServerProofs {
   ): ReadonlyMap<string, ServerDoubt> {
     for (const visit of visits.values()) this.verdictOn(visit)
     const told = new Map<Visit, Evidence>()
-    // Where two addresses lead to one server, what is said of the primary counts.
-    for (const server of watched.toSorted((a, b) => Number(!a.primary) - Number(!b.primary))) {
-      const visit = visits.get(formatAddress(server.address))
-      if (visit?.report !== undefined) told.set(visit, this.#toldEvidence(server, watched, visit))
+    for (const [visit, rows] of Map.groupBy(watched, ({ address }) => visits.get(formatAddress(address)))) {
+      if (visit?.report === undefined) continue
+      // Where several addresses lead to one server, what is said of primaries counts, and of that the worst.
+      const primaries = rows.filter(({ primary }) => primary === undefined)
+      const found = (primaries.length > 0 ? primaries : rows).map((row) => this.#toldEvidence(row, watched, visit))
+      told.set(
+        visit,
+        WORST_FIRST.find((evidence) => found.includes(evidence)),
+      )
     }
     // The asked server's word counts more, since the sentinels may be strangers too.
     const chain = this.#chainFrom(visits.get(formatAddress(asked)), visits)
@@ -125,7 +132,11 @@ export function watchedEvidence(
   report: ServerReport,
 ): MemberEvidence {
   const primaryOf = ({ address, primary }: WatchedServer): NodeAddress => primary ?? address
-  const others = watched.filter((other) => other !== server && sameAddress(primaryOf(other), primaryOf(server)))
+  const others = watched.filter(
+    (other) =>
+      !sameAddress(other.address, server.address) &&
+      (sameAddress(primaryOf(other), primaryOf(server)) || (!!other.runId && other.runId === report.runId)),
+  )
   return memberEvidence(server.runId, others, { runId: runIdOf(report), isJustStarted: report.isJustStarted })
 }
 

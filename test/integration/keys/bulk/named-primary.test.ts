@@ -182,4 +182,17 @@ describe.skipIf(isKindMissing(KIND, 'the primary that sentinels name'))('the pri
     cutSockets()
     await until('the primary is used again', async () => (await edit('last')) === 'done', 30_000)
   })
+
+  it.each(['blog', 'wiki', 'zoo'])('is not the primary of their other group %s', async (name) => {
+    const [shop, other] = await Promise.all([servers.locked(), servers.locked()])
+    const port = await servers.sentinel({ shop, [name]: other })
+    const connectionId = await lab.connect(port, { ...LOGINS, natMap: leading(shop.port, other.port) })
+    const { ok } = await lab.page.call('values.edit', {
+      connectionId,
+      keyspace: { db: 0, group: 'shop' },
+      key: 'k',
+      edit: CREATE,
+    })
+    expect([ok, await keyCounts(other)]).toEqual([false, {}])
+  })
 })
