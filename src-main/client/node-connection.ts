@@ -18,6 +18,7 @@ import { NetworkPath } from './transport/network-path.ts'
 import type { ReadOnlyGuard } from './transport/read-only-guard.ts'
 import { type NodeStream, remoteIpOf } from './transport/node-stream.ts'
 import { checkIdentity } from './transport/node-identity.ts'
+import { checkRunId } from './checked-server.ts'
 import { RefusedCommands } from './service/refused-commands.ts'
 import { selectDatabase } from './service/select-database.ts'
 
@@ -115,6 +116,7 @@ export class NodeConnection {
       await checkIdentity(options.address, path.expectedIdAt(options.address), (args) =>
         connection.send(args, timeoutMs),
       )
+      await checkRunId(options, (args) => connection.send(args, timeoutMs))
       if (options.onlyReads !== true && options.reachesStray !== true)
         await path.refuseStray(options.address, options.credentials)
       await connection.applyGuard(timeoutMs)

@@ -9,6 +9,8 @@ export interface NodeAccess {
   readonly path?: NetworkPath | undefined
   /** Short for a path with nothing but TLS. Ignored if `path` is given. */
   readonly tls?: TlsSettings | boolean | undefined
+  /** A server that has been checked. Each further socket to its address must lead to it. */
+  readonly checkedServer?: { readonly address: NodeAddress; readonly runId: string } | undefined
 }
 
 /** A cluster, a replication group or a single server, as the user has named it. */

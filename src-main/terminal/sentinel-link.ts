@@ -5,6 +5,7 @@ import type { Bytes } from '../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../resp/reply-value.ts'
 import { sameAddress, type NodeAddress } from '../shared/address.ts'
 import type { ClientAccess } from '../client/router/cluster-client.ts'
+import { checkedServerOf } from '../client/checked-server.ts'
 import { infoFields } from '../client/replies/info.ts'
 import { ConnectFailure, failureOfDoubt } from '../client/connect-failure.ts'
 import { withTimeout } from '../shared/timeout.ts'
@@ -35,6 +36,7 @@ export class SentinelLink implements TerminalLink {
   private isElsewhere = false
   /** The server could not say who it is, as while it is busy or waits for a login. */
   private isUnchecked = false
+  private checkedServer: ClientAccess['checkedServer']
   /** The sentinels may yet learn the run id of the server that was refused last. */
   private mayBeProvenSoon = false
 
@@ -58,7 +60,7 @@ export class SentinelLink implements TerminalLink {
   }
 
   get access(): ClientAccess {
-    return this.inner.access
+    return { ...this.inner.access, checkedServer: this.isElsewhere ? undefined : this.checkedServer }
   }
 
   /** Joins an attempt that is already running: a failover and the next command may both want a new connection. */
@@ -185,6 +187,7 @@ export class SentinelLink implements TerminalLink {
       this.isUnchecked = reply.type === 'error' && !/^(NOPERM|ERR)\b/.test(reply.message)
       this.mayBeProvenSoon = doubt === 'unproven' || (doubt === 'other' && isJustStarted(info))
       if (doubt !== undefined) throw failureOfDoubt(doubt, primary)
+      this.checkedServer = checkedServerOf(primary, info.get('run_id'))
       return info
     } catch (error) {
       this.inner.drop()

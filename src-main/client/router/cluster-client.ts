@@ -91,6 +91,7 @@ export class ClusterClient {
       path: this.path,
       credentials: this.credentials,
       db: this.db,
+      checkedServer: this.options.checkedServer,
       connectTimeoutMs: this.options.connectTimeoutMs,
     }
   }
@@ -300,9 +301,18 @@ export class ClusterClient {
     if (this.closed) throw new ConnectFailure('lost', address, clientMessages.closed)
     if (this.isUnasked(address)) throw foreignFailure(address)
     const { credentials, path, protocol, db } = this
-    const { connectTimeoutMs, commandTimeoutMs } = this.options
+    const { connectTimeoutMs, commandTimeoutMs, checkedServer } = this.options
     return this.connections.get(formatAddress(address), () =>
-      NodeConnection.open({ address, credentials, path, protocol, db, connectTimeoutMs, commandTimeoutMs }),
+      NodeConnection.open({
+        address,
+        credentials,
+        path,
+        protocol,
+        db,
+        connectTimeoutMs,
+        commandTimeoutMs,
+        checkedServer,
+      }),
     )
   }
 

@@ -99,6 +99,11 @@ export class NetworkPath {
     await this.#strayCheck?.(this.natMap.actualOf(announced), this, credentials)
   }
 
+  /** Without seeds, no machine is foreign. */
+  get hasSeeds(): boolean {
+    return this.#seeds.length > 0
+  }
+
   /** The hosts by which the user has named the deployment. */
   get typedHosts(): string[] {
     return [...this.#seeds.map(({ host }) => host), ...(this.#tls?.typedHosts ?? [])]

@@ -65,7 +65,7 @@ function hasFurtherColumn(url: string, { profile }: Found): boolean {
     .slice(1)
     .map((part) => /^\s*([^/?#;]*)/.exec(part)![1]!.trim().toLowerCase())
   return (
-    !/[/?]/.test(url.slice(url.lastIndexOf(','))) &&
+    !/[/?#]/.test(url.slice(url.lastIndexOf(','))) &&
     (profile.seeds ?? []).slice(1).some(({ host }) => words.includes(host.toLowerCase()))
   )
 }

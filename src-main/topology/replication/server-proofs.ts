@@ -137,11 +137,14 @@ export function watchedEvidence(
       !sameAddress(other.address, server.address) &&
       (sameAddress(primaryOf(other), primaryOf(server)) || (!!other.runId && other.runId === report.runId)),
   )
-  return memberEvidence(server.runId, others, { runId: runIdOf(report), isJustStarted: report.isJustStarted })
+  return memberEvidence(server.runId, server.hasUnlistedReplicas ? undefined : others, {
+    runId: runIdOf(report),
+    isJustStarted: report.isJustStarted,
+  })
 }
 
 /** Without INFO, all that shows is whether the source has replicas at all. */
-function linkEvidence(replica: ServerReport, source: ServerReport): Evidence {
+export function linkEvidence(replica: ServerReport, source: ServerReport): Evidence {
   // Kvrocks and Redis do not replicate from each other.
   if ((replica.lacksRunId && source.runId !== '') || (source.lacksRunId && replica.runId !== '')) return 'other'
   const [[historyId] = [], sourceIds = []] = [replica.historyIds, source.historyIds]

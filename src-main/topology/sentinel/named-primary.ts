@@ -19,35 +19,38 @@ export interface NamedPrimary extends SentinelChoice {
   readonly sentinelId: string
   readonly listed: readonly OtherSentinel[]
   readonly members: readonly WatchedServer[]
+  readonly listsReplicas: boolean
   /** The primary that it is replacing just now. */
   readonly replaced: NodeAddress | undefined
 }
 
 /** During a failover, only the last names the new primary. It comes last so that it is no older than the epoch. */
 export function questionsAbout(group: string): Bytes[][] {
-  const questions = ['SENTINELS', 'SLAVES', 'MASTER', 'GET-MASTER-ADDR-BY-NAME']
+  const questions = ['SENTINELS', 'REPLICAS', 'SLAVES', 'MASTER', 'GET-MASTER-ADDR-BY-NAME']
   return [['SENTINEL', 'MYID'], ...questions.map((question) => ['SENTINEL', question, bytesFromText(group)])]
 }
 
 /** @returns undefined if the last reply is no address */
 export function namedPrimaryIn(
   group: string,
-  [id, others, replicas, master, named]: readonly RespValue[],
+  [id, others, replicas, slaves, master, named]: readonly RespValue[],
 ): NamedPrimary | undefined {
   const primary = addressIn(named)
   if (primary === undefined) return undefined
   const fields = fieldsOf(textsOf(master))
   const before = watchedIn(fields, undefined)
-  const replicaRows = before === undefined ? [] : (replyItems(replicas) ?? [])
+  // Redis 4 knows only the older word, and a user may have the right to either.
+  const replicaRows = before && (replyItems(replicas) ?? replyItems(slaves))
   return {
     group,
     primary,
     configEpoch: Number(fields.get('config-epoch') ?? 0),
     sentinelId: replyBytes(id) ?? '',
     listed: sentinelsIn(others),
-    members: [before, ...replicaRows.map((row) => watchedIn(fieldsOf(textsOf(row)), before?.address))].filter(
+    members: [before, ...(replicaRows ?? []).map((row) => watchedIn(fieldsOf(textsOf(row)), before?.address))].filter(
       (member) => member !== undefined,
     ),
+    listsReplicas: replicaRows !== undefined,
     replaced: fields.get('flags')?.includes('failover_in_progress') ? before?.address : undefined,
   }
 }
@@ -64,14 +67,14 @@ function textsOf(reply: RespValue | undefined): string[] {
 
 /** Whether the server that answers from here at the primary's address, with this INFO, is the one that the sentinel means. */
 export async function evidenceOn(
-  { group, primary, sentinelId, listed, members }: NamedPrimary,
+  { group, primary, sentinelId, listed, members, listsReplicas }: NamedPrimary,
   info: ReadonlyMap<string, string>,
   access: NodeAccess,
 ): Promise<MemberEvidence['verdict']> {
   if (members.length === 0) return undefined
   const { verdict, acceptsHello } = memberEvidence(
     members.find(({ address }) => sameAddress(address, primary))?.runId ?? '',
-    members.filter(({ address }) => !sameAddress(address, primary)),
+    listsReplicas ? members.filter(({ address }) => !sameAddress(address, primary)) : undefined,
     { runId: ownRunId(info), isJustStarted: isJustStarted(info) },
   )
   const sentinelIds = [sentinelId, ...listed.map((other) => other.sentinelId)]

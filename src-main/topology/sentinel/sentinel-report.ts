@@ -41,6 +41,8 @@ export interface WatchedServer {
   /** ODOWN: enough sentinels say so. */
   readonly isDown: boolean
   readonly isConnected: boolean
+  /** The user may not ask for them. */
+  readonly hasUnlistedReplicas?: true | undefined
   /** Not connected, and not because the sentinel has only just learnt of it. */
   readonly isLost?: boolean | undefined
 }
@@ -103,11 +105,11 @@ async function groupOf(master: Fields, connection: NodeConnection): Promise<Grou
     askList(connection, 'SENTINEL', 'SLAVES', name),
     askList(connection, 'SENTINEL', 'SENTINELS', name),
   ])
-  const replicas = slaves ?? (await askList(connection, 'SENTINEL', 'REPLICAS', name)) ?? []
+  const replicas = slaves ?? (await askList(connection, 'SENTINEL', 'REPLICAS', name))
   const others = (sentinels ?? []).map(fieldsOf)
   const promoted =
     master.get('failover-state') === 'reconf_slaves'
-      ? replicas.map(fieldsOf).find((replica) => flagsOf(replica).has('promoted'))
+      ? replicas?.map(fieldsOf).find((replica) => flagsOf(replica).has('promoted'))
       : undefined
   const promotedAt = promoted && addressOf(promoted.get('ip'), promoted.get('port'))
   return {
@@ -116,9 +118,9 @@ async function groupOf(master: Fields, connection: NodeConnection): Promise<Grou
     downAfterMs: countIn(master, 'down-after-milliseconds'),
     failoverTimeoutMs: countIn(master, 'failover-timeout'),
     isPartlyKnown: !master.has('flags') || sentinels === undefined || undefined,
-    primary,
+    primary: replicas === undefined ? { ...primary, hasUnlistedReplicas: true } : primary,
     promoted: promotedAt,
-    replicas: replicas.flatMap((replica) => watchedIn(fieldsOf(replica), primary.address) ?? []),
+    replicas: (replicas ?? []).flatMap((replica) => watchedIn(fieldsOf(replica), primary.address) ?? []),
     others: others.flatMap((other) => otherIn(other) ?? []),
     opinion: {
       primary: visibleText(formatAddress(primary.address)),

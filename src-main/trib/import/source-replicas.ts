@@ -3,7 +3,7 @@ import { replicationFactsIn } from '../../topology/replication/replication-info.
 import { TribNode } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
 import { unlessGone } from '../verify/holders.ts'
-import { refuseForeign } from './live/find-source.ts'
+import { refuseForeign, viewFrom } from './live/find-source.ts'
 import { roleOf } from './source-role.ts'
 import { infoOf } from './live/info-of.ts'
 
@@ -29,7 +29,7 @@ export async function promotedReplicas(
   const arePrimaries = await Promise.all(
     left.map((address) =>
       unlessGone(async () => {
-        refuseForeign([server.address], address)
+        refuseForeign([server.address], address, access)
         const node = await TribNode.connect(address, access)
         const { primary, runId } = await roleOf(node).finally(() => node.close())
         // The server itself may have two addresses.
@@ -52,11 +52,15 @@ export async function mayBeReplicated(server: TribNode): Promise<boolean> {
  * @throws ConnectFailure
  */
 export async function belongsWith(candidate: TribNode, members: readonly TribNode[]): Promise<boolean> {
-  const { primary } = await roleOf(candidate)
-  if (primary !== undefined && members.some(({ address }) => sameAddress(address, primary))) return true
+  const { primary, isLinkUp } = await roleOf(candidate)
   const [own = [], ...others] = await Promise.all([candidate, ...members].map(historiesOf))
-  if (own.length > 0) return others.flat().some((historyId) => own.includes(historyId))
-  return primary !== undefined
+  if (others.flat().some((historyId) => own.includes(historyId))) return true
+  if (primary === undefined || (own.length > 0 && isLinkUp)) return false
+  // Without a sync or the right to INFO, only its primary's address tells. That means the same only if both are reached the same way.
+  const isMapped = ({ address, access }: TribNode): boolean => access.path?.natMap.find(address) !== undefined
+  const source = members.find(({ address }) => sameAddress(address, primary))
+  if (source !== undefined) return isMapped(source) === isMapped(candidate)
+  return own.length === 0 && !viewFrom([members[0]!.address], candidate.access).isLoopbackElsewhere(candidate.address)
 }
 
 /** None if this user may not ask. */

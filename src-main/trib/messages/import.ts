@@ -39,6 +39,8 @@ export const importMessages = defineMessages('import', {
     `[ERR] Not all copies can be compared with ${source}, because a node of the cluster is away or slots are moving. Try again later.`,
   noSentinelForName: (address: string) =>
     `[ERR] ${address} is no sentinel, so it knows no names. Give a sentinel with --from-sentinel.`,
+  replicasUnlisted:
+    'No sentinel lists the replicas (SENTINEL REPLICAS), so one that is down is not known, and not locked. If it becomes the primary, it takes writes.',
   foreignMachine: 'not asked, as it is another machine than the one you named',
   noSentinel: (sentinel: string, reason: string) =>
     `[ERR] ${sentinel} is no sentinel, or does not answer as one: ${reason}`,

@@ -1,5 +1,6 @@
 import { isSentinelInfo } from '../../client/replies/info.ts'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
+import { linkEvidence } from '../../topology/replication/server-proofs.ts'
 import { reportOfInfo } from '../../topology/replication/server-report.ts'
 import { switchoverMessages } from '../messages/switchover.ts'
 import { tribMessages } from '../messages/trib.ts'
@@ -55,7 +56,8 @@ export async function replicasOf(upstream: Server, servers: Servers): Promise<Se
   const replicas: Server[] = []
   for (const { address, isOnline } of reportOfInfo(upstream.info).replicas) {
     const replica = await readServer(address, servers)
-    if (isOnline && (isPrimary(replica) || replicas.some((one) => isSameServer(one, replica))))
+    const followsAnother = (linkEvidence(reportOfInfo(replica.info), reportOfInfo(upstream.info)) ?? 'same') !== 'same'
+    if (isOnline && (isPrimary(replica) || followsAnother || replicas.some((one) => isSameServer(one, replica))))
       throw new TribRefusal('UNKNOWN_NODE', [switchoverMessages.otherServer(replica.name, upstream.name)])
     replicas.push(replica)
   }

@@ -27,6 +27,8 @@ export const importZh: Translations['import'] = {
     `集群中有 ${savedCount} 个键的值与 ${source} 不同。这些值可能更新，因此已保存。恢复命令：${command}`,
   cannotCompare: (source) => `集群中有节点离线，或有槽正在迁移，因此无法与 ${source} 比较所有副本。请稍后重试。`,
   noSentinelForName: (address) => `${address} 不是哨兵。`,
+  replicasUnlisted:
+    '没有哨兵列出副本（SENTINEL REPLICAS），因此无法得知已宕机的副本，也不会锁定它。如果它成为主节点，就会接受写入。',
   foreignMachine: '它位于你指定的机器之外，因此没有访问',
   noSentinel: (sentinel) => `${sentinel} 不是哨兵。`,
   sentinelNeedsPassword: '这是哨兵，它可能有自己的密码。',

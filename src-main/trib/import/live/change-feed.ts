@@ -43,12 +43,13 @@ export class ChangeFeed {
   }
 
   /** @throws TribRefusal if the server can't do this, ConnectFailure */
-  static async open(address: NodeAddress, { credentials, path, tls }: NodeAccess): Promise<ChangeFeed> {
+  static async open(address: NodeAddress, { credentials, path, tls, checkedServer }: NodeAccess): Promise<ChangeFeed> {
     const connection = await NodeConnection.open({
       address,
       credentials,
       path,
       tls,
+      checkedServer,
       protocol: 3,
       connectTimeoutMs: TIMEOUT_MS,
       commandTimeoutMs: TIMEOUT_MS,

@@ -3,6 +3,7 @@ import { isLoopback, sameAddress, type NodeAddress, formatAddress } from '../../
 import { withTimeout } from '../../../shared/timeout.ts'
 import { ConnectFailure, failureOfDoubt } from '../../../client/connect-failure.ts'
 import { NetworkPath } from '../../../client/transport/network-path.ts'
+import { checkedServerOf } from '../../../client/checked-server.ts'
 import { infoFields } from '../../../client/replies/info.ts'
 import { replyBytes } from '../../../resp/reply-value.ts'
 import { addressesIn, isOtherSentinel, sentinelsIn } from '../../../topology/sentinel/listed-addresses.ts'
@@ -62,12 +63,16 @@ export async function findSource(
   return { ...primary, db, sentinels }
 }
 
-/** The sentinel's address for the primary may lead to another server from here. @throws ConnectFailure */
+/**
+ * The sentinel's address for the primary may lead to another server from here.
+ * @returns the access by which only the checked server is reached there
+ * @throws ConnectFailure
+ */
 export async function refuseUnrelated(
   primary: NodeAddress,
   sentinels: NonNullable<SourcePlace['sentinels']>,
   access: SourceAccess,
-): Promise<void> {
+): Promise<NodeAccess> {
   const namedWithin = async (timeoutMs?: number): Promise<NamedPrimary | undefined> => {
     const answers = (await sentinelAnswers(sentinels, access.sentinels, timeoutMs)).filter((answer) =>
       sameAddress(answer.primary, primary),
@@ -83,6 +88,9 @@ export async function refuseUnrelated(
   const info = infoFields(await node.send(['INFO']).finally(() => node.close()))
   const evidence = await evidenceOn(named, info, access.servers)
   if (evidence === 'other' || evidence === 'unproven') throw failureOfDoubt(evidence, primary)
+  if (evidence === undefined && viewFrom(sentinels.addresses.slice(0, 1), access.servers).isLoopbackElsewhere(primary))
+    throw failureOfDoubt('unproven', primary)
+  return { ...access.servers, checkedServer: checkedServerOf(primary, info.get('run_id')) }
 }
 
 /** The primary's address, according to the sentinel that knows of the latest failover. @throws ConnectFailure */
@@ -101,7 +109,7 @@ export async function findPrimary(
       credentials,
       path: path ?? new NetworkPath({ tls }),
     }).find())
-  refuseForeign(addresses, primary)
+  refuseForeign(addresses.slice(0, 1), primary, access)
   return primary
 }
 
@@ -109,9 +117,17 @@ export async function findPrimary(
  * The password must not go to a machine that the user never named: see `NetworkPath.isForeign`.
  * @throws ConnectFailure
  */
-export function refuseForeign(named: readonly NodeAddress[], address: NodeAddress): void {
-  if (new NetworkPath({ seeds: named }).isForeign(address))
+export function refuseForeign(named: readonly NodeAddress[], address: NodeAddress, access: NodeAccess = {}): void {
+  if (viewFrom(named, access).isForeign(address))
     throw new ConnectFailure('foreign', address, importMessages.foreignMachine)
+}
+
+/** A saved connection knows what the user has named, trusted and mapped. */
+export function viewFrom(
+  named: readonly NodeAddress[],
+  { path }: NodeAccess,
+): Pick<NetworkPath, 'isForeign' | 'isLoopbackElsewhere'> {
+  return path?.hasSeeds ? path : new NetworkPath({ seeds: named })
 }
 
 /** Whether it is one shows only after the login, and sentinels may have their own. */
@@ -137,16 +153,22 @@ async function askSentinel(
   const sentinel = await connectSentinel(address, access)
   try {
     const masters = await sentinel.send(['SENTINEL', 'MASTERS'])
-    if (masters.type === 'error')
+    const needsNoList = masters.type === 'error' && masters.message.startsWith('NOPERM') && wanted !== undefined
+    if (masters.type === 'error' && !needsNoList)
       throw new TribRefusal('BAD_ARGUMENT', [importMessages.noSentinel(sentinel.name, masters.message)])
     const chosen = chooseName(
       sentinel.name,
-      watchedNames(masters),
+      needsNoList ? [bytesFromText(wanted)] : watchedNames(masters),
       wanted === undefined ? undefined : bytesFromText(wanted),
     )
+    const listed = sentinelsIn(await sentinel.send(['SENTINEL', 'SENTINELS', chosen]))
+    const view = viewFrom([address], access)
     return {
       chosen: textFromBytes(chosen),
-      others: await withoutStrangers(sentinelsIn(await sentinel.send(['SENTINEL', 'SENTINELS', chosen])), access),
+      others: await withoutStrangers(
+        listed.filter((other) => !view.isForeign(other.address)),
+        access,
+      ),
     }
   } finally {
     sentinel.close()
@@ -170,22 +192,24 @@ async function withoutStrangers(listed: readonly OtherSentinel[], access: NodeAc
   return listed.filter((each, at) => !isOtherSentinel(each, ids[at])).map(({ address }) => address)
 }
 
-/** The replicas that the sentinels know. Unlike a primary, they also name those that are down, and a primary that they have replaced. */
+/**
+ * The replicas that the sentinels know. Unlike a primary, they also name those that are down, and a primary that they have replaced.
+ * @returns undefined if none lists them
+ */
 export async function watchedReplicas(
   { name, addresses }: NonNullable<SourcePlace['sentinels']>,
   access: NodeAccess,
-): Promise<NodeAddress[]> {
-  const lists = await Promise.all(
+): Promise<NodeAddress[] | undefined> {
+  const questions = ['REPLICAS', 'SLAVES'].map((word) => ['SENTINEL', word, bytesFromText(name)])
+  const answers = await Promise.all(
     addresses.map((address) =>
       unlessGone(async () => {
         const sentinel = await connectSentinel(address, access)
-        return addressesIn(
-          await sentinel.send(['SENTINEL', 'SLAVES', bytesFromText(name)]).finally(() => sentinel.close()),
-        )
+        return (await sentinel.sendAll(questions).finally(() => sentinel.close())).find(({ type }) => type !== 'error')
       }),
     ),
   )
-  return lists.flatMap((list) => list ?? [])
+  return answers.some((rows) => rows !== undefined) ? answers.flatMap(addressesIn) : undefined
 }
 
 async function connectSentinel(address: NodeAddress, access: NodeAccess): Promise<TribNode> {

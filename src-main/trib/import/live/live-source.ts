@@ -1,5 +1,5 @@
 import { formatAddress, sameAddress, type NodeAddress } from '../../../shared/address.ts'
-import { ConnectFailure } from '../../../client/connect-failure.ts'
+import { ConnectFailure, failureOfDoubt } from '../../../client/connect-failure.ts'
 import type { Message } from '../../../shared/message.ts'
 import { importMessages } from '../../messages/import.ts'
 import type { OperationContext } from '../../operation/operation-context.ts'
@@ -9,8 +9,19 @@ import { unlessGone } from '../../verify/holders.ts'
 import { connectSource } from '../import-source.ts'
 import { belongsWith, promotedReplicas } from '../source-replicas.ts'
 import { ChangeFeed } from './change-feed.ts'
-import { findPrimary, refuseForeign, refuseUnrelated, watchedReplicas, type SourceAccess } from './find-source.ts'
+import {
+  findPrimary,
+  refuseForeign,
+  refuseUnrelated,
+  viewFrom,
+  watchedReplicas,
+  type SourceAccess,
+} from './find-source.ts'
 import { roleOf } from '../source-role.ts'
+import { checkedServerOf } from '../../../client/checked-server.ts'
+import type { NodeAccess } from '../../../client/target.ts'
+import { linkEvidence } from '../../../topology/replication/server-proofs.ts'
+import type { ServerReport } from '../../../topology/replication/server-report.ts'
 import { sentinelAnswers } from './sentinel-answers.ts'
 import type { SourcePlace } from '../../plan/step.ts'
 
@@ -51,12 +62,13 @@ export class LiveSource {
   /** @throws TribRefusal, ConnectFailure */
   static async open(place: SourcePlace, access: SourceAccess, context: Context): Promise<LiveSource> {
     const address = place.sentinels === undefined ? place : await findPrimary(place.sentinels, access.sentinels)
-    if (place.sentinels !== undefined) await refuseUnrelated(address, place.sentinels, access)
+    const servers =
+      place.sentinels === undefined ? access.servers : await refuseUnrelated(address, place.sentinels, access)
     return new LiveSource(
       place,
       access,
       context,
-      await openPrimary({ ...place, host: address.host, port: address.port }, access),
+      await openPrimary({ ...place, host: address.host, port: address.port }, servers),
     )
   }
 
@@ -75,13 +87,14 @@ export class LiveSource {
     let address: NodeAddress = this.node.address
     const lackOf = async (): Promise<Message | undefined> => {
       try {
+        let { servers } = this.access
         if (sentinels !== undefined) {
           address = await findPrimary(sentinels, this.access.sentinels)
-          await refuseUnrelated(address, sentinels, this.access)
+          servers = await refuseUnrelated(address, sentinels, this.access)
         }
         ;({ node: this.node, feed: this.feed } = await openPrimary(
           { ...this.place, host: address.host, port: address.port },
-          this.access,
+          servers,
         ))
         return undefined
       } catch (error) {
@@ -144,8 +157,10 @@ export class LiveSource {
     const keyOf = (address: NodeAddress): string => formatAddress(pods?.podAddressOf(address) ?? address)
     const known = new Set([keyOf(this.node.address)])
     const due = (await roleOf(this.node)).replicas.map(({ address }) => address)
-    if (this.place.sentinels !== undefined)
-      due.push(...(await watchedReplicas(this.place.sentinels, this.access.sentinels)))
+    const watched =
+      this.place.sentinels === undefined ? [] : await watchedReplicas(this.place.sentinels, this.access.sentinels)
+    if (watched === undefined) mistaken(importMessages.replicasUnlisted)
+    due.push(...(watched ?? []))
     // Nobody names a pod that is back at another IP, but its Service does.
     await pods?.refresh()
     due.push(...(pods?.chosenServers ?? []))
@@ -154,7 +169,7 @@ export class LiveSource {
       if (known.has(keyOf(address))) continue
       known.add(keyOf(address))
       try {
-        refuseForeign([this.place, ...(this.place.sentinels?.addresses ?? [])], address)
+        refuseForeign([this.place.sentinels?.addresses[0] ?? this.place], address, this.access.servers)
         const replica = await TribNode.connect(address, this.access.servers)
         found.push(replica)
         if (!(await belongsWith(replica, [this.node, ...found.slice(0, -1)]))) {
@@ -184,15 +199,22 @@ export class LiveSource {
 }
 
 /** Connects to the server at this place or, if it is a replica, to its primary. @throws TribRefusal, ConnectFailure */
-async function openPrimary(place: SourcePlace, access: SourceAccess): Promise<Pick<LiveSource, 'node' | 'feed'>> {
+async function openPrimary(place: SourcePlace, access: NodeAccess): Promise<Pick<LiveSource, 'node' | 'feed'>> {
   let address: NodeAddress = place
+  let replica: ServerReport | undefined
   for (let hops = 0; hops < MAX_HOPS; hops++) {
-    const node = await connectSource({ ...place, host: address.host, port: address.port }, access.servers)
+    const node = await connectSource({ ...place, host: address.host, port: address.port }, access)
     try {
-      const { primary } = await roleOf(node)
-      if (primary === undefined) return { node, feed: await ChangeFeed.open(node.address, access.servers) }
-      refuseForeign([place], primary)
-      address = primary
+      const report = await roleOf(node)
+      // The replica's address for its primary may lead to another server from here.
+      const evidence = replica === undefined ? 'same' : linkEvidence(replica, report)
+      if (evidence === undefined ? viewFrom([place], access).isLoopbackElsewhere(address) : evidence !== 'same')
+        throw failureOfDoubt(evidence === 'other' ? evidence : 'unproven', address)
+      const checkedServer = checkedServerOf(address, replica && report.runId) ?? access.checkedServer
+      if (report.primary === undefined)
+        return { node, feed: await ChangeFeed.open(node.address, { ...access, checkedServer }) }
+      refuseForeign([place], report.primary, access)
+      ;[address, replica] = [report.primary, report]
     } catch (error) {
       node.close()
       throw error

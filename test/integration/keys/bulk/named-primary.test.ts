@@ -14,6 +14,19 @@ const SHELL_LOGINS = ['--no-auth-warning', '-a', PASSWORDS.servers, '--sentinel-
 const at = (port) => ({ host: '127.0.0.1', port })
 const leading = (from, to) => [{ announced: at(from), actual: at(to) }]
 
+async function forwardTo(target) {
+  const [forwardPort] = await freePorts(1)
+  const sockets = []
+  const forward = createServer((socket) => {
+    const onward = connect(target().port, '127.0.0.1')
+    sockets.push(...[socket, onward].map((each) => each.on('error', () => undefined)))
+    socket.pipe(onward).pipe(socket)
+  }).listen(forwardPort, '127.0.0.1')
+  const cutSockets = () => sockets.splice(0).forEach((socket) => socket.destroy())
+  onTestFinished(() => void (forward.close(), cutSockets()))
+  return { forwardPort, cutSockets }
+}
+
 describe.skipIf(isKindMissing(KIND, 'the primary that sentinels name'))('the primary that sentinels name', () => {
   const servers = new KeyspaceServers(KIND)
   let lab: BulkLab
@@ -113,16 +126,17 @@ describe.skipIf(isKindMissing(KIND, 'the primary that sentinels name'))('the pri
     ])
   })
 
-  it(
-    'is not the former one, although the new one’s address leads there and hellos reach both',
+  it.each([[[]], [['-sentinel|slaves']], [['-sentinel|slaves', '-sentinel|replicas']]])(
+    'is not the former one, although the new one’s address leads there and hellos reach both: %j',
     { timeout: 90_000 },
-    async () => {
+    async (rules) => {
       const primary = await servers.locked()
       const replica = await servers.locked(primary)
       const port = await servers.sentinel({ shop: primary })
       // So that it stays a primary, however slow the machine is.
       await primary.call('acl', 'setuser', 'default', '-slaveof', '-replicaof')
       await failOver(port, 'shop', replica)
+      await askOnce(port, PASSWORDS.sentinels, 'acl', 'setuser', 'default', ...rules)
       const refusal = expect.stringMatching(/can’t be checked|leads to another server|nothing was written/)
       expect([await write(port, leading(replica.port, primary.port)), await keyCounts(primary)]).toEqual([
         [refusal, refusal],
@@ -162,16 +176,11 @@ describe.skipIf(isKindMissing(KIND, 'the primary that sentinels name'))('the pri
 
   it('is not an unrelated server to which its address begins to lead', { timeout: 60_000 }, async () => {
     const [primary, other] = await Promise.all([servers.locked(), servers.locked()])
-    const [port, [forwardPort]] = await Promise.all([servers.sentinel({ shop: primary }), freePorts(1)])
     let target = primary
-    const sockets = []
-    const forward = createServer((socket) => {
-      const onward = connect(target.port, '127.0.0.1')
-      sockets.push(...[socket, onward].map((each) => each.on('error', () => undefined)))
-      socket.pipe(onward).pipe(socket)
-    }).listen(forwardPort, '127.0.0.1')
-    const cutSockets = () => sockets.splice(0).forEach((socket) => socket.destroy())
-    onTestFinished(() => void (forward.close(), cutSockets()))
+    const [port, { forwardPort, cutSockets }] = await Promise.all([
+      servers.sentinel({ shop: primary }),
+      forwardTo(() => target),
+    ])
     const connectionId = await lab.connect(port, { ...LOGINS, natMap: leading(primary.port, forwardPort) })
     const edit = async (key) => (await lab.page.call('values.edit', { connectionId, key, edit: CREATE })).value
     expect(await edit('first')).toBe('done')
@@ -181,6 +190,28 @@ describe.skipIf(isKindMissing(KIND, 'the primary that sentinels name'))('the pri
     target = primary
     cutSockets()
     await until('the primary is used again', async () => (await edit('last')) === 'done', 30_000)
+  })
+
+  it('is not an unrelated server to which the second socket of a pipe leads', async () => {
+    const [primary, other] = await Promise.all([servers.locked(), servers.locked()])
+    const port = await servers.sentinel({ shop: primary })
+    await until('it has the run id', async () =>
+      /runid,[0-9a-f]/.test(String(await askSentinel(port, 'master', 'shop'))),
+    )
+    const targets = [primary]
+    const { forwardPort } = await forwardTo(() => targets.pop() ?? other)
+    await lab.page.value('profile.save', {
+      name: 'piped',
+      ...at(port),
+      sentinelGroup: 'shop',
+      natMap: leading(primary.port, forwardPort),
+    })
+    const env = { SLOTSCOPE_HOME: lab.home, XDG_DATA_HOME: lab.home }
+    const { code, stderr } = await slotscope(['cli', '--connection', 'piped', ...SHELL_LOGINS, '--pipe'], {
+      env,
+      input: 'SET k v\r\n',
+    })
+    expect([code, stderr, await keyCounts(other)]).toEqual([1, expect.stringContaining('another server'), {}])
   })
 
   it.each(['blog', 'wiki', 'zoo'])('is not the primary of their other group %s', async (name) => {

@@ -293,7 +293,10 @@ describe('a source that is lost', () => {
     let primary = source
     if (who !== 'itself') watch(() => primary)
     replica.keysIn().set(A, 'promoted')
-    await run(() => (who === 'itself' ? (source.info = replicaInfo(7002)) : (primary = replica)))
+    if (who === 'itself') replica.info = 'master_replid:history'
+    await run(() =>
+      who === 'itself' ? (source.info = `${replicaInfo(7002)}\r\nmaster_replid:history`) : (primary = replica),
+    )
     expect([inCluster(), savedValues(), told('warning'), locks()]).toEqual([
       { [A]: 'promoted' },
       ['c'],
