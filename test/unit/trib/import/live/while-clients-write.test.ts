@@ -293,9 +293,11 @@ describe('a source that is lost', () => {
     let primary = source
     if (who !== 'itself') watch(() => primary)
     replica.keysIn().set(A, 'promoted')
-    if (who === 'itself') replica.info = 'master_replid:history'
+    if (who === 'itself') replica.info = `master_replid:${'a'.repeat(40)}`
     await run(() =>
-      who === 'itself' ? (source.info = `${replicaInfo(7002)}\r\nmaster_replid:history`) : (primary = replica),
+      who === 'itself'
+        ? (source.info = `${replicaInfo(7002)}\r\nmaster_replid:${'a'.repeat(40)}`)
+        : (primary = replica),
     )
     expect([inCluster(), savedValues(), told('warning'), locks()]).toEqual([
       { [A]: 'promoted' },
