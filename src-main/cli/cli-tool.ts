@@ -1,9 +1,6 @@
 import { addAbortSignal } from 'node:stream'
-import { formatAddress, type NodeAddress } from '../shared/address.ts'
-import { ConnectFailure } from '../client/connect-failure.ts'
 import { safeLine } from '../shared/quoting/screen-safety.ts'
-import { SentinelLink } from '../terminal/sentinel-link.ts'
-import { runTool } from '../terminal/tools/run-tool.ts'
+import { runToolAt } from '../terminal/tools/linked-tool.ts'
 import type { ToolConsole } from '../terminal/tools/tool.ts'
 import type { ToolName } from '../terminal/tools/tool-options.ts'
 import type { CliParts } from './cli-parts.ts'
@@ -33,26 +30,11 @@ export async function runShellTool(tool: ToolName, parts: CliParts): Promise<num
   const console = shellConsole(parts, questions, stop.signal)
   if (STOP_GENTLY.includes(tool)) process.on('SIGINT', onSignal)
   try {
-    const { address } = link
-    const code = await runTool(tool, options, { ...link.access, db: options.db }, console)
-    const doubt = tool === 'pipe' && link instanceof SentinelLink ? await doubtAboutWrites(link, address) : undefined
-    if (doubt !== undefined) console.problem(`${doubt}\n`)
-    return doubt === undefined ? code : code || 1
+    return await runToolAt(link, options.db, { tool, options, console })
   } finally {
     process.off('SIGINT', onSignal)
     console.progress('')
     questions.close()
-  }
-}
-
-async function doubtAboutWrites(link: SentinelLink, primary: NodeAddress): Promise<string | undefined> {
-  try {
-    return (await link.staysPrimary(primary))
-      ? undefined
-      : `The sentinels are replacing ${formatAddress(primary)}, or have replaced it, so the writes that it took may be lost. Check the new primary.`
-  } catch (error) {
-    if (!(error instanceof ConnectFailure)) throw error
-    return `It could not be checked that ${formatAddress(primary)} is still the primary. ${error.message}`
   }
 }
 

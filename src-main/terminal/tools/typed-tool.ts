@@ -6,7 +6,7 @@ import type { Conversation, Screen } from '../conversation.ts'
 import { BadOption, optionLines, readOption } from '../option-table.ts'
 import type { TerminalLink } from '../terminal-link.ts'
 import { chunksOfFile } from './eval.ts'
-import { runTool } from './run-tool.ts'
+import { runToolAt } from './linked-tool.ts'
 import type { ToolConsole } from './tool.ts'
 import { defaultToolOptions, TOOL_OPTIONS, type ToolName, type ToolOptions } from './tool-options.ts'
 
@@ -27,7 +27,7 @@ export async function runTypedTool(words: readonly string[], prompt: Prompt): Pr
   try {
     const { tool, options, inputFile } = readLine(words)
     if (link.isOpen || (await conversation.connect()))
-      await runTool(tool, options, { ...link.access, db: conversation.state.wantedDb }, consoleOf(prompt, inputFile))
+      await runToolAt(link, conversation.state.wantedDb, { tool, options, console: consoleOf(prompt, inputFile) })
   } catch (error) {
     if (!(error instanceof BadOption)) throw error
     screen.problem(bytesFromText(`${error.message}\n`))

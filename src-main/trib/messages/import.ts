@@ -24,6 +24,8 @@ export const importMessages = defineMessages('import', {
     `[ERR] The addresses or the route behind ${options} have changed since this import was planned, and may lead to another server. Save them as they were.`,
   foreignSetting: (node: string, setting: string) =>
     `${node} has a ${setting} that this import has not set, so it stays. If this is not the server that was imported from, that one still refuses writes.`,
+  notLockedNow: (node: string, setting: string) =>
+    `${node} has been started anew and has no lock, so nothing is changed there. If it is not the server that was imported from, that one still refuses writes: reset its ${setting}.`,
   otherSourceWay: (options: string) => `[ERR] This import reaches its source with ${options}. Give the same again.`,
   sourceNeedsPassword: (options: string) => `      It is the server that keys are imported from: give ${options}.`,
   noTracking: (source: string, version: string) => [

@@ -14,7 +14,9 @@ import {
   byServer,
   hasForeignSetting,
   isReliedOn,
+  mayBeAnother,
   MIN_REPLICAS,
+  type OldSetting,
   restoreSettings,
   unlockFile,
 } from '../import/live/source-lock.ts'
@@ -114,8 +116,9 @@ async function openAgain(record: CopyRecord, purpose: 'resume' | 'rollback', con
   const { onEvent } = context
   const missed: Message[] = []
   const stillLocked: string[] = []
+  const unseen: OldSetting[] = []
   for (const [address, settings] of byServer(record.oldSettings)) {
-    const wasKept = record.isSwitched
+    const wasKept = record.isSwitched || settings.some(({ isKept }) => isKept)
     await withNode(address, accessOf(context).servers, async (node) => {
       if (await isClusterNode(node))
         return onEvent({
@@ -124,6 +127,10 @@ async function openAgain(record: CopyRecord, purpose: 'resume' | 'rollback', con
         })
       if (await hasForeignSetting(node, settings))
         return onEvent({ kind: 'warning', text: importMessages.foreignSetting(node.name, MIN_REPLICAS) })
+      if (await mayBeAnother(node, settings)) {
+        unseen.push(...settings.map((setting) => ({ ...setting, isKept: wasKept || undefined })))
+        return onEvent({ kind: 'warning', text: importMessages.notLockedNow(node.name, MIN_REPLICAS) })
+      }
       if (await isReliedOn(node, settings)) {
         if (purpose === 'resume') return void stillLocked.push(node.name)
         onEvent({
@@ -150,6 +157,8 @@ async function openAgain(record: CopyRecord, purpose: 'resume' | 'rollback', con
       text: importMessages.lockedForOtherImport(stillLocked.join(', ')),
     })
   else if (record.oldSettings.length > 0) record.opened()
+  // If the rollback stops, the next one may find the right server there.
+  if (purpose === 'rollback') for (const setting of unseen) record.locking(setting)
 }
 
 async function withNode(

@@ -17,6 +17,8 @@ export const importZh: Translations['import'] = {
     `[ERR] 制定这次导入的计划之后，${options} 的地址或线路已经改变，可能通向另一台服务器。请按原样保存。`,
   foreignSetting: (node, setting) =>
     `${node} 的 ${setting} 不是这次导入设置的，因此保持不变。如果它不是导入的源服务器，那么源服务器仍在拒绝写入。`,
+  notLockedNow: (node, setting) =>
+    `${node} 已重新启动且没有被锁定，因此不会对它做任何更改。如果它不是导入来源的那台服务器，则那台服务器仍在拒绝写入：请重置它的 ${setting}。`,
   otherSourceWay: (options) => `[ERR] 这次导入通过 ${options} 连接来源。请再次提供相同的选项。`,
   sourceNeedsPassword: '这是导入的源服务器，请填写它的密码。',
   noTracking: (source, version) =>

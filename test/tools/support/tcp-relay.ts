@@ -4,8 +4,8 @@ import type { AddressInfo } from 'node:net'
 /** A port forward, as Docker and Kubernetes make them: what comes in on one loopback port goes out to another port. */
 export interface Relay {
   readonly port: number
-  /** Leads elsewhere from now on; connections under way are cut. */
-  lead(toPort: number): void
+  /** Leads elsewhere from now on; connections under way are cut, unless it `keeps` them. */
+  lead(toPort: number, keeps?: boolean): void
   close(): Promise<void>
 }
 
@@ -43,9 +43,9 @@ export function startRelay(
     server.listen(onPort, '127.0.0.1', () =>
       resolve({
         port: (server.address() as AddressInfo).port,
-        lead(port) {
+        lead(port, keeps = false) {
           target = port
-          cut()
+          if (!keeps) cut()
         },
         close: () =>
           new Promise((done) => {

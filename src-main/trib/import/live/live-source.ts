@@ -22,6 +22,7 @@ import { checkedServerOf } from '../../../client/checked-server.ts'
 import type { NodeAccess } from '../../../client/target.ts'
 import { linkEvidence } from '../../../topology/replication/server-proofs.ts'
 import type { ServerReport } from '../../../topology/replication/server-report.ts'
+import { markOf, relationOf, type ServerMark } from './server-mark.ts'
 import { sentinelAnswers } from './sentinel-answers.ts'
 import type { SourcePlace } from '../../plan/step.ts'
 
@@ -33,43 +34,38 @@ const WORTH_WAITING = ['unreachable', 'timeout', 'lost', 'refused', 'wrong-serve
 /** Replicas may copy from replicas. */
 const MAX_HOPS = 5
 
+interface Opened {
+  readonly node: TribNode
+  readonly feed: ChangeFeed
+  readonly mark: ServerMark
+}
+
 type Context = Pick<OperationContext, 'onEvent' | 'signal'>
 
 /** The primary that a live import copies from, whoever that is at the moment, and what changes there. */
 export class LiveSource {
   node: TribNode
   feed: ChangeFeed
+  private mark: ServerMark
   private readonly place: SourcePlace
   private readonly access: SourceAccess
   private readonly context: Context
   /** By name: all that were its primary or its replicas at some time. Sentinels remember that themselves. */
   private readonly known = new Map<string, NodeAddress>()
 
-  private constructor(
-    place: SourcePlace,
-    access: SourceAccess,
-    context: Context,
-    opened: Pick<LiveSource, 'node' | 'feed'>,
-  ) {
+  private constructor(place: SourcePlace, access: SourceAccess, context: Context, opened: Opened) {
     this.place = place
     this.access = access
     this.context = context
     this.node = opened.node
     this.feed = opened.feed
+    this.mark = opened.mark
     this.remember([{ host: place.host, port: place.port }, ...(place.replicas ?? [])])
   }
 
   /** @throws TribRefusal, ConnectFailure */
   static async open(place: SourcePlace, access: SourceAccess, context: Context): Promise<LiveSource> {
-    const address = place.sentinels === undefined ? place : await findPrimary(place.sentinels, access.sentinels)
-    const servers =
-      place.sentinels === undefined ? access.servers : await refuseUnrelated(address, place.sentinels, access)
-    return new LiveSource(
-      place,
-      access,
-      context,
-      await openPrimary({ ...place, host: address.host, port: address.port }, servers),
-    )
+    return new LiveSource(place, access, context, await openNamed(place, access))
   }
 
   get name(): string {
@@ -83,19 +79,9 @@ export class LiveSource {
   /** Waits for a primary: the same again, or the one that has taken its place. @throws TribRefusal, ConnectFailure */
   async reconnect(): Promise<void> {
     this.close()
-    const { sentinels } = this.place
-    let address: NodeAddress = this.node.address
     const lackOf = async (): Promise<Message | undefined> => {
       try {
-        let { servers } = this.access
-        if (sentinels !== undefined) {
-          address = await findPrimary(sentinels, this.access.sentinels)
-          servers = await refuseUnrelated(address, sentinels, this.access)
-        }
-        ;({ node: this.node, feed: this.feed } = await openPrimary(
-          { ...this.place, host: address.host, port: address.port },
-          servers,
-        ))
+        ;({ node: this.node, feed: this.feed, mark: this.mark } = await this.openAgain())
         return undefined
       } catch (error) {
         if (!(error instanceof ConnectFailure)) throw error
@@ -137,7 +123,8 @@ export class LiveSource {
     const rivals = replicas
       .filter((_, i) => roles[i] !== undefined && roles[i].primary === undefined)
       .map(({ name }) => importMessages.secondPrimary(name))
-    const sentinelCount = sentinels.addresses.length
+    // Those on machines that the user never named are not asked, but they vote.
+    const sentinelCount = Math.max(sentinels.addresses.length, ...answers.map(({ listed }) => listed.length + 1))
     return answers.length * 2 >= sentinelCount
       ? rivals
       : [...rivals, importMessages.fewSentinels(answers.length, sentinelCount, this.name)]
@@ -193,13 +180,34 @@ export class LiveSource {
     this.feed.close()
   }
 
+  /** Its address may have come to lead elsewhere. Unless the server there shows that it has the same data, whoever named it is asked again. */
+  private async openAgain(): Promise<Opened> {
+    const { place, access } = this
+    if (place.sentinels !== undefined) return openNamed(place, access)
+    const opened = await openPrimary({ ...place, ...this.node.address }, access.servers)
+    const relation = relationOf(this.mark, opened.mark)
+    const isNamedByUser = sameAddress(this.node.address, place)
+    if (relation === 'same' || relation === 'related' || (relation === 'new' && isNamedByUser)) return opened
+    opened.node.close()
+    opened.feed.close()
+    if (isNamedByUser) throw failureOfDoubt('other', place)
+    return openNamed(place, access)
+  }
+
   private remember(addresses: readonly NodeAddress[]): void {
     for (const address of addresses) this.known.set(formatAddress(address), address)
   }
 }
 
+/** Connects to the primary that the sentinels or the server at this place name. @throws TribRefusal, ConnectFailure */
+async function openNamed(place: SourcePlace, access: SourceAccess): Promise<Opened> {
+  if (place.sentinels === undefined) return openPrimary(place, access.servers)
+  const { host, port } = await findPrimary(place.sentinels, access.sentinels)
+  return openPrimary({ ...place, host, port }, await refuseUnrelated({ host, port }, place.sentinels, access))
+}
+
 /** Connects to the server at this place or, if it is a replica, to its primary. @throws TribRefusal, ConnectFailure */
-async function openPrimary(place: SourcePlace, access: NodeAccess): Promise<Pick<LiveSource, 'node' | 'feed'>> {
+async function openPrimary(place: SourcePlace, access: NodeAccess): Promise<Opened> {
   let address: NodeAddress = place
   let replica: ServerReport | undefined
   for (let hops = 0; hops < MAX_HOPS; hops++) {
@@ -212,7 +220,11 @@ async function openPrimary(place: SourcePlace, access: NodeAccess): Promise<Pick
         throw failureOfDoubt(evidence === 'other' ? evidence : 'unproven', address)
       const checkedServer = checkedServerOf(address, replica && report.runId) ?? access.checkedServer
       if (report.primary === undefined)
-        return { node, feed: await ChangeFeed.open(node.address, { ...access, checkedServer }) }
+        return {
+          node,
+          mark: await markOf(node),
+          feed: await ChangeFeed.open(node.address, { ...access, checkedServer }),
+        }
       refuseForeign([place], report.primary, access)
       ;[address, replica] = [report.primary, report]
     } catch (error) {

@@ -1,3 +1,4 @@
+import { failureOfDoubt } from '../../../client/connect-failure.ts'
 import { type NodeAddress, formatAddress } from '../../../shared/address.ts'
 import { errorText } from '../../../shared/error.ts'
 import type { Message } from '../../../shared/message.ts'
@@ -9,6 +10,7 @@ import { waitFor } from '../../operation/wait-joined.ts'
 import { TribRefusal } from '../../refusal.ts'
 import type { TribNode } from '../../trib-node.ts'
 import { unlessGone } from '../../verify/holders.ts'
+import { markOf, relationOf, type ServerMark } from './server-mark.ts'
 
 /** A setting of one server, as it was before this import changed it. */
 export interface OldSetting {
@@ -16,6 +18,10 @@ export interface OldSetting {
   readonly port: number
   readonly name: string
   readonly value: string
+  /** Missing in records of earlier releases. */
+  readonly server?: ServerMark | undefined
+  /** Its lock may be in a file, although the import has been opened again since. */
+  readonly isKept?: true | undefined
 }
 
 export const MIN_REPLICAS = 'min-replicas-to-write'
@@ -33,10 +39,11 @@ const TURN_POLL_MS = 100
 /** The settings that keep a server from writing, as they are now. Undefined if it doesn't let us read or change them, as hosted ones may. */
 export async function writeSettingsOf(node: TribNode): Promise<OldSetting[] | undefined> {
   const settings: OldSetting[] = []
+  const server = await markOf(node)
   for (const name of [GREATEST_LAG, MIN_REPLICAS]) {
     const value = await settingOf(node, name)
     if (value === undefined || (await node.send(['CONFIG', 'SET', name, value])).type === 'error') return undefined
-    settings.push({ ...plain(node.address), name, value })
+    settings.push({ ...plain(node.address), name, value, server })
   }
   return settings
 }
@@ -74,6 +81,14 @@ export async function isReliedOn(node: TribNode, settings: readonly OldSetting[]
 export async function hasForeignSetting(node: TribNode, settings: readonly OldSetting[]): Promise<boolean> {
   const count = await settingOf(node, MIN_REPLICAS)
   return count !== undefined && !isLock(count) && !wasLocked(settings) && count !== oldestOf(settings).get(MIN_REPLICAS)
+}
+
+/** Whether a server without a lock is another process than the one that was locked. @throws ConnectFailure, also if it is surely another server */
+export async function mayBeAnother(node: TribNode, settings: readonly OldSetting[]): Promise<boolean> {
+  const before = settings.at(-1)!.server
+  const relation = before && relationOf(before, await markOf(node))
+  if (relation === 'other') throw failureOfDoubt('other', node.address)
+  return relation === 'new' && !(await isLocked(node))
 }
 
 const isLock = (count: string | undefined): boolean => count === UNREACHABLE_COUNT || count === SHARED_COUNT

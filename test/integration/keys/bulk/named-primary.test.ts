@@ -1,6 +1,5 @@
-import { connect, createServer } from 'node:net'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { freePorts } from '../../../tools/support/free-ports.ts'
+import { startRelay } from '../../../tools/support/tcp-relay.ts'
 import { slotscope } from '../../../tools/support/program.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
@@ -13,19 +12,6 @@ const LOGINS = { password: PASSWORDS.servers, sentinelPassword: PASSWORDS.sentin
 const SHELL_LOGINS = ['--no-auth-warning', '-a', PASSWORDS.servers, '--sentinel-pass', PASSWORDS.sentinels]
 const at = (port) => ({ host: '127.0.0.1', port })
 const leading = (from, to) => [{ announced: at(from), actual: at(to) }]
-
-async function forwardTo(target) {
-  const [forwardPort] = await freePorts(1)
-  const sockets = []
-  const forward = createServer((socket) => {
-    const onward = connect(target().port, '127.0.0.1')
-    sockets.push(...[socket, onward].map((each) => each.on('error', () => undefined)))
-    socket.pipe(onward).pipe(socket)
-  }).listen(forwardPort, '127.0.0.1')
-  const cutSockets = () => sockets.splice(0).forEach((socket) => socket.destroy())
-  onTestFinished(() => void (forward.close(), cutSockets()))
-  return { forwardPort, cutSockets }
-}
 
 describe.skipIf(isKindMissing(KIND, 'the primary that sentinels name'))('the primary that sentinels name', () => {
   const servers = new KeyspaceServers(KIND)
@@ -176,19 +162,14 @@ describe.skipIf(isKindMissing(KIND, 'the primary that sentinels name'))('the pri
 
   it('is not an unrelated server to which its address begins to lead', { timeout: 60_000 }, async () => {
     const [primary, other] = await Promise.all([servers.locked(), servers.locked()])
-    let target = primary
-    const [port, { forwardPort, cutSockets }] = await Promise.all([
-      servers.sentinel({ shop: primary }),
-      forwardTo(() => target),
-    ])
-    const connectionId = await lab.connect(port, { ...LOGINS, natMap: leading(primary.port, forwardPort) })
+    const [port, relay] = await Promise.all([servers.sentinel({ shop: primary }), startRelay(primary.port)])
+    onTestFinished(() => relay.close())
+    const connectionId = await lab.connect(port, { ...LOGINS, natMap: leading(primary.port, relay.port) })
     const edit = async (key) => (await lab.page.call('values.edit', { connectionId, key, edit: CREATE })).value
     expect(await edit('first')).toBe('done')
-    target = other
-    cutSockets()
+    relay.lead(other.port)
     expect([await edit('second'), await edit('third'), await keyCounts(other)]).toEqual([undefined, undefined, {}])
-    target = primary
-    cutSockets()
+    relay.lead(primary.port)
     await until('the primary is used again', async () => (await edit('last')) === 'done', 30_000)
   })
 
@@ -198,13 +179,13 @@ describe.skipIf(isKindMissing(KIND, 'the primary that sentinels name'))('the pri
     await until('it has the run id', async () =>
       /runid,[0-9a-f]/.test(String(await askSentinel(port, 'master', 'shop'))),
     )
-    const targets = [primary]
-    const { forwardPort } = await forwardTo(() => targets.pop() ?? other)
+    const relay = await startRelay(primary.port, 0, '127.0.0.1', () => relay.lead(other.port, true))
+    onTestFinished(() => relay.close())
     await lab.page.value('profile.save', {
       name: 'piped',
       ...at(port),
       sentinelGroup: 'shop',
-      natMap: leading(primary.port, forwardPort),
+      natMap: leading(primary.port, relay.port),
     })
     const env = { SLOTSCOPE_HOME: lab.home, XDG_DATA_HOME: lab.home }
     const { code, stderr } = await slotscope(['cli', '--connection', 'piped', ...SHELL_LOGINS, '--pipe'], {

@@ -1,8 +1,11 @@
+import { spawn } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { slotscope } from '../../../tools/support/program.ts'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { startRelay } from '../../../tools/support/tcp-relay.ts'
+import { builtSlotscope, slotscope } from '../../../tools/support/program.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
 import { askOnce, askSentinel, KeyspaceServers, PASSWORDS } from '../../keys/keyspaces/keyspace-lab.ts'
@@ -63,6 +66,65 @@ describe.skipIf(isKindMissing(KIND, 'a live import beside unrelated servers'))(
       const { code, output } = await importFrom(at(stranger), ...maps.flatMap((map) => ['--map', map]))
       expect([code, await isLocked(primary), await isLocked(strangersReplica)], output).toEqual([0, true, false])
       expect(output).toMatch(new RegExp(`WARNING.*${at(replica)}`))
+    })
+
+    it.each(['replica', 'primary'])(
+      'from a %s does not go on at an unrelated server when a forward is pointed there',
+      async (named) => {
+        const [[primary, replica], [stranger]] = await Promise.all([pair('real'), pair('other')])
+        // It must have been running for some seconds when the import begins.
+        await sleep(3500)
+        const relay = await startRelay(primary.port)
+        onTestFinished(() => relay.close())
+        const env = { SLOTSCOPE_HOME: home, SLOTSCOPE_FROM_AUTH: PASSWORDS.servers }
+        await slotscope(
+          [
+            'connections',
+            'add',
+            'old',
+            at(named === 'replica' ? replica : primary),
+            '--map',
+            `${at(primary)}=${at(relay)}`,
+          ],
+          { env },
+        )
+        const child = spawn(
+          process.execPath,
+          [builtSlotscope(), 'trib', 'import', '--live', '--from-connection', 'old', at(cluster.nodes[0])],
+          { env: { ...process.env, ...env } },
+        )
+        onTestFinished(() => void child.kill('SIGKILL'))
+        let output = ''
+        for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += chunk))
+        await until('it follows', () => output.includes('now follows'), 60_000)
+        relay.lead(stranger.port)
+        child.stdin.write('yes\n')
+        await until('it says why it waits', () => output.includes('another server'), 30_000)
+        expect([
+          (await Promise.all(cluster.nodes.map((node) => node.call('keys', '*')))).flat(),
+          await isLocked(stranger),
+        ]).toEqual([['real'], false])
+      },
+    )
+
+    it('is rolled back without a change to an unrelated server, and unlocks the right one at the next attempt', async () => {
+      const [primary, replica] = await pair('real')
+      const relay = await startRelay(primary.port)
+      onTestFinished(() => relay.close())
+      const { code, output } = await importFrom(at(replica), '--map', `${at(primary)}=${at(relay)}`)
+      expect([code, await isLocked(primary)], output).toEqual([0, true])
+      const words = ['trib', 'rollback', /rollback (\S+)/.exec(output)[1], '--from-connection', 'old']
+      const rollBack = () => slotscope(words, { env: { SLOTSCOPE_HOME: home, SLOTSCOPE_FROM_AUTH: PASSWORDS.servers } })
+      const stranger = await servers.locked()
+      relay.lead(stranger.port)
+      await stranger.call('config', 'set', 'min-replicas-max-lag', '33')
+      expect([(await rollBack()).code, (await stranger.call('config', 'get', 'min-replicas-max-lag')).at(-1)]).toEqual([
+        1,
+        '33',
+      ])
+      relay.lead(primary.port)
+      const second = await rollBack()
+      expect([second.code, await isLocked(primary)], second.stdout + second.stderr).toEqual([0, false])
     })
 
     it('needs neither SENTINEL MASTERS nor SLAVES, and names a replica that is down', async () => {
