@@ -22,6 +22,7 @@ import { checkedServerOf } from '../../../client/checked-server.ts'
 import type { NodeAccess } from '../../../client/target.ts'
 import { linkEvidence } from '../../../topology/replication/server-proofs.ts'
 import type { ServerReport } from '../../../topology/replication/server-report.ts'
+import { greatest } from '../../../shared/extremes.ts'
 import { markOf, relationOf, type ServerMark } from './server-mark.ts'
 import { sentinelAnswers } from './sentinel-answers.ts'
 import type { SourcePlace } from '../../plan/step.ts'
@@ -124,7 +125,7 @@ export class LiveSource {
       .filter((_, i) => roles[i] !== undefined && roles[i].primary === undefined)
       .map(({ name }) => importMessages.secondPrimary(name))
     // Those on machines that the user never named are not asked, but they vote.
-    const sentinelCount = Math.max(sentinels.addresses.length, ...answers.map(({ listed }) => listed.length + 1))
+    const sentinelCount = greatest([sentinels.addresses.length, ...answers.map(({ listed }) => listed.length + 1)])
     return answers.length * 2 >= sentinelCount
       ? rivals
       : [...rivals, importMessages.fewSentinels(answers.length, sentinelCount, this.name)]
