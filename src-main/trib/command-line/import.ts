@@ -8,6 +8,7 @@ import { nodeOperand, numberOption, seedOperand, UsageError } from './arguments.
 import * as option from './options.ts'
 import type { TribSession } from './session.ts'
 import type { Subcommand } from './subcommand.ts'
+import { shellWord } from '../../shared/quoting/shell-word.ts'
 import { allWaysText, waysIn } from './targets.ts'
 
 const LIVE_OPTIONS = [
@@ -73,7 +74,9 @@ async function importLive(session: TribSession): Promise<number> {
     source: { ...source, address },
     replace: session.has('replace'),
   })
-  const ways = allWaysText(session.args)
+  const user = session.args.options.get('from-user')
+  const login = user === undefined ? '' : `--from-user ${shellWord(user)} --from-askpass`
+  const ways = [allWaysText(session.args), login].filter(Boolean).join(' ')
   if (outcome === 'done' && ways !== '')
     session.onEvent({ kind: 'note', text: `To go back, give trib rollback these options too: ${ways}` })
   return 0

@@ -25,7 +25,9 @@ export const importMessages = defineMessages('import', {
   foreignSetting: (node: string, setting: string) =>
     `${node} has a ${setting} that this import has not set, so it stays. If this is not the server that was imported from, that one still refuses writes.`,
   notLockedNow: (node: string, setting: string) =>
-    `${node} has been started anew and has no lock, so nothing is changed there. If it is not the server that was imported from, that one still refuses writes: reset its ${setting}.`,
+    `${node} has been started anew and has no lock, so nothing is changed there, nor in its configuration file: see that this has none either. If it is not the server that was imported from, that one still refuses writes: reset its ${setting}.`,
+  displacedStaysLocked: (node: string, setting: string) =>
+    `The server that was locked at ${node} is no longer there, and was not found among the replicas. It refuses writes if it becomes the primary: reset its ${setting}, also in its configuration file.`,
   otherSourceWay: (options: string) => `[ERR] This import reaches its source with ${options}. Give the same again.`,
   sourceNeedsPassword: (options: string) => `      It is the server that keys are imported from: give ${options}.`,
   noTracking: (source: string, version: string) => [

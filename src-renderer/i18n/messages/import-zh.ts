@@ -18,7 +18,9 @@ export const importZh: Translations['import'] = {
   foreignSetting: (node, setting) =>
     `${node} 的 ${setting} 不是这次导入设置的，因此保持不变。如果它不是导入的源服务器，那么源服务器仍在拒绝写入。`,
   notLockedNow: (node, setting) =>
-    `${node} 已重新启动且没有被锁定，因此不会对它做任何更改。如果它不是导入来源的那台服务器，则那台服务器仍在拒绝写入：请重置它的 ${setting}。`,
+    `${node} 已重新启动且没有被锁定，因此不会更改它，也不会更改它的配置文件：请确认该文件中也没有锁定设置。如果它不是导入来源的那台服务器，则那台服务器仍在拒绝写入：请重置它的 ${setting}。`,
+  displacedStaysLocked: (node, setting) =>
+    `之前在 ${node} 被锁定的服务器已不在该地址，副本中也没有找到它。它成为主节点后会拒绝写入：请重置它的 ${setting}，配置文件中的也要重置。`,
   otherSourceWay: (options) => `[ERR] 这次导入通过 ${options} 连接来源。请再次提供相同的选项。`,
   sourceNeedsPassword: '这是导入的源服务器，请填写它的密码。',
   noTracking: (source, version) =>

@@ -101,6 +101,7 @@ export class LiveSource {
     if (sentinels === undefined) {
       const { primary, replicas } = await roleOf(this.node)
       this.remember(replicas.map(({ address }) => address))
+      if (primary === undefined) this.mark = await markOf(this.node)
       return primary !== undefined
     }
     const primary = await findPrimary(sentinels, this.access.sentinels).catch(() => undefined)

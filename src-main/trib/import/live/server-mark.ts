@@ -26,6 +26,11 @@ export async function markOf(node: TribNode): Promise<ServerMark> {
   }
 }
 
+/** Whether both ran at the same time, so that the second is not the first after a restart. */
+export function ranBeside(before: ServerMark, now: ServerMark): boolean {
+  return before.runId !== now.runId && now.startedAtMs < before.seenAtMs - SLACK_MS
+}
+
 /**
  * same: the process, as far as this user can tell. related: it has had the same data. other: it ran at the same time, with other data.
  * new: it has started since, so it may be the same server after a restart.
@@ -33,5 +38,5 @@ export async function markOf(node: TribNode): Promise<ServerMark> {
 export function relationOf(before: ServerMark, now: ServerMark): 'same' | 'related' | 'other' | 'new' {
   if (before.runId === undefined || before.runId === now.runId) return 'same'
   if (now.historyIds.some((id) => before.historyIds.includes(id))) return 'related'
-  return now.startedAtMs < before.seenAtMs - SLACK_MS ? 'other' : 'new'
+  return ranBeside(before, now) ? 'other' : 'new'
 }

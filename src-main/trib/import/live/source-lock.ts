@@ -83,12 +83,13 @@ export async function hasForeignSetting(node: TribNode, settings: readonly OldSe
   return count !== undefined && !isLock(count) && !wasLocked(settings) && count !== oldestOf(settings).get(MIN_REPLICAS)
 }
 
-/** Whether a server without a lock is another process than the one that was locked. @throws ConnectFailure, also if it is surely another server */
-export async function mayBeAnother(node: TribNode, settings: readonly OldSetting[]): Promise<boolean> {
+/** Whether a server that says that it has no lock is another process than the one that was locked. @throws ConnectFailure, also if it is surely another server */
+export async function mayBeAnother(node: TribNode, now: ServerMark, settings: readonly OldSetting[]): Promise<boolean> {
   const before = settings.at(-1)!.server
-  const relation = before && relationOf(before, await markOf(node))
+  const relation = before && relationOf(before, now)
   if (relation === 'other') throw failureOfDoubt('other', node.address)
-  return relation === 'new' && !(await isLocked(node))
+  const count = relation === 'new' ? await settingOf(node, MIN_REPLICAS) : undefined
+  return count !== undefined && !isLock(count)
 }
 
 const isLock = (count: string | undefined): boolean => count === UNREACHABLE_COUNT || count === SHARED_COUNT

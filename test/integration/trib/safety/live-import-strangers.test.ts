@@ -113,18 +113,46 @@ describe.skipIf(isKindMissing(KIND, 'a live import beside unrelated servers'))(
       onTestFinished(() => relay.close())
       const { code, output } = await importFrom(at(replica), '--map', `${at(primary)}=${at(relay)}`)
       expect([code, await isLocked(primary)], output).toEqual([0, true])
-      const words = ['trib', 'rollback', /rollback (\S+)/.exec(output)[1], '--from-connection', 'old']
-      const rollBack = () => slotscope(words, { env: { SLOTSCOPE_HOME: home, SLOTSCOPE_FROM_AUTH: PASSWORDS.servers } })
       const stranger = await servers.locked()
       relay.lead(stranger.port)
       await stranger.call('config', 'set', 'min-replicas-max-lag', '33')
-      expect([(await rollBack()).code, (await stranger.call('config', 'get', 'min-replicas-max-lag')).at(-1)]).toEqual([
-        1,
-        '33',
-      ])
+      expect([
+        (await rollBack(output)).code,
+        (await stranger.call('config', 'get', 'min-replicas-max-lag')).at(-1),
+      ]).toEqual([1, '33'])
       relay.lead(primary.port)
-      const second = await rollBack()
+      const second = await rollBack(output)
       expect([second.code, await isLocked(primary)], second.stdout + second.stderr).toEqual([0, false])
+    })
+
+    const rollBack = (output) =>
+      slotscope(['trib', 'rollback', /rollback (\S+)/.exec(output)[1], '--from-connection', 'old'], {
+        env: { SLOTSCOPE_HOME: home, SLOTSCOPE_FROM_AUTH: PASSWORDS.servers },
+      })
+
+    it('is not called rolled back for a user who may not see or lift the lock', async () => {
+      const [primary] = await pair('real')
+      const { output } = await importFrom(at(primary))
+      await primary.call('acl', 'setuser', 'default', '-info', '-config')
+      expect([(await rollBack(output)).code, await cluster.keyTotal()]).toEqual([1, 1])
+      await primary.call('acl', 'setuser', 'default', '+@all')
+      expect([(await rollBack(output)).code, await isLocked(primary)]).toEqual([0, false])
+    })
+
+    it('unlocks the former primary after a failover behind a stable address', async () => {
+      const [primary, replica] = await pair('real')
+      const relay = await startRelay(primary.port)
+      onTestFinished(() => relay.close())
+      const { output } = await importFrom(at(relay))
+      await replica.call('replicaof', 'no', 'one')
+      await primary.call('replicaof', '127.0.0.1', String(replica.port))
+      await until('it follows', async () => (await replica.text('info', 'replication')).includes('state=online'))
+      relay.lead(replica.port)
+      expect([(await rollBack(output)).code, await isLocked(primary), await isLocked(replica)]).toEqual([
+        0,
+        false,
+        false,
+      ])
     })
 
     it('needs neither SENTINEL MASTERS nor SLAVES, and names a replica that is down', async () => {
