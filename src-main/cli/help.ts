@@ -32,7 +32,7 @@ export const SUBCOMMAND_HELP: ReadonlyMap<string, SubcommandHelp> = new Map([
   [
     'sandbox',
     {
-      usage: 'sandbox up [--masters 3 --replicas 1 --port 7000 ...]',
+      usage: 'sandbox up [--masters 3 ...] | run [...] -- COMMAND',
       summary: 'start a whole cluster on this machine',
     },
   ],

@@ -11,7 +11,7 @@ import { systemPath } from '../engine/ports/system-path.ts'
 import { bytesFromText } from '../shared/text.ts'
 import { VERSION_LINE } from '../engine/version.ts'
 import type { CliIo } from './io.ts'
-import { reportToStarter, startDaemon, takeDaemonOrder } from './node-daemon.ts'
+import { reportToStarter, startDaemon, takeDaemonOrder } from './daemon.ts'
 import { writePidFile } from './node-pid-file.ts'
 import { Supervisor } from './node-supervisor.ts'
 import { keepYoungGenerationSmall } from './young-generation.ts'
@@ -60,7 +60,7 @@ export async function nodeCommand(argv: string[], io: CliIo): Promise<number> {
     io.stdout.write(USAGE)
     return 0
   }
-  const order = await takeDaemonOrder()
+  const order = await takeDaemonOrder<DaemonOrder>()
   const isDaemon = order !== undefined
   const given = order?.argv ?? argv
   try {
@@ -70,13 +70,23 @@ export async function nodeCommand(argv: string[], io: CliIo): Promise<number> {
     const supervisor = new Supervisor(config.get('supervised'), io.env)
     // A service manager watches the process that it has started, so that one must stay.
     if (config.boolean('daemonize') && supervisor.name === undefined && !isDaemon)
-      return await startDaemon({ argv, stdin: stdin ?? '' }, `:${mainPortOf(config)}`, io)
+      return await startDaemon(
+        ['node', `:${mainPortOf(config)}`],
+        { argv, stdin: stdin ?? '' } satisfies DaemonOrder,
+        io,
+      )
     return await runNode({ argv: given, config, supervisor, isDaemon }, io).finally(() => supervisor.told)
   } catch (error) {
     io.stderr.write(`${startFailure(error)}\n`)
     if (isDaemon) await reportToStarter({ failure: startFailure(error) })
     return 1
   }
+}
+
+interface DaemonOrder {
+  readonly argv: readonly string[]
+  /** The configuration that came from standard input. */
+  readonly stdin: Bytes
 }
 
 interface NodeRun {

@@ -54,7 +54,7 @@ export function connectingLines(facts: AccessFacts, { mode, nodes }: SandboxSnap
   ]
 }
 
-function shellWord(text: string): string {
+export function shellWord(text: string): string {
   if (/^[\w./:-]+$/.test(text)) return text
   return process.platform === 'win32' ? `"${text}"` : `'${text.replaceAll("'", "'\\''")}'`
 }

@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, rmdirSync, rmSync } from 'node:fs'
 import { connect, createServer, type Server, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import type { NodeAddress } from '../shared/address.ts'
 import { listSandboxes, type SandboxDescription, type SandboxListing } from './data-folder.ts'
 import type { Fault } from './faults/fault-data.ts'
@@ -152,6 +152,14 @@ function socketPlace(folder: string, sandboxId: string): { path: string; dispose
   if (Buffer.byteLength(path) <= MAX_SOCKET_PATH) return { path, dispose: () => rmSync(path, { force: true }) }
   const short = mkdtempSync(join(tmpdir(), 'slotscope-'))
   return { path: join(short, 'control.sock'), dispose: () => rmSync(short, { recursive: true, force: true }) }
+}
+
+/** Removes the socket of a sandbox that has crashed, if it had a temporary folder of its own. */
+export function removeLeftControl(path: string): void {
+  const folder = dirname(path)
+  if (!/^slotscope-\w{6}$/.test(basename(folder)) || !existsSync(folder)) return
+  rmSync(join(folder, 'control.sock'), { force: true })
+  if (readdirSync(folder).length === 0) rmdirSync(folder)
 }
 
 async function listen(server: Server, path: string): Promise<void> {

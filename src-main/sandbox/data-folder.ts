@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { asciiLower, asciiTrim } from '../shared/ascii.ts'
 import { appDataFolder } from '../shared/system/app-data.ts'
@@ -155,6 +155,27 @@ export function removeKept(name: string, root = sandboxesFolder()): void {
     throw new SandboxRefusal('NOT_FOUND', sandboxMessages.noData(name))
   // Under the lock, so that nobody can start on this data meanwhile.
   take(root, name).release({ keep: false })
+}
+
+export interface Leftover {
+  readonly name: string
+  /** False if its description is damaged, so that its data may have been kept on purpose. */
+  readonly isRemoved: boolean
+  /** Where it took requests. */
+  readonly control: string | undefined
+}
+
+/** Deletes the folders of sandboxes whose process is gone, except kept data. */
+export function removeLeftFolders(root = sandboxesFolder()): Leftover[] {
+  return foldersIn(root).flatMap((entry) => {
+    const path = join(root, entry)
+    if (readKept(path) !== undefined || lockFolder(path) !== undefined) return []
+    const description = readDescription(path)
+    const isRemoved = description === undefined ? !existsSync(join(path, DESCRIPTION_FILE)) : description.keep === false
+    if (isRemoved) emptyFolder(path)
+    unlockFolder(path)
+    return description?.keep ? [] : { name: description?.name ?? entry, isRemoved, control: description?.control }
+  })
 }
 
 function take(root: string, name: string): DataFolder {

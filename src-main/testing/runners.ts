@@ -2,7 +2,7 @@ import timers from 'node:timers'
 import { SandboxRefusal } from '../sandbox/refusal.ts'
 import type { Turn } from './turn.ts'
 
-/* What differs between vitest, jest and node:test. */
+/* What differs between vitest, jest, mocha and node:test. */
 
 type Hook<Limit> = (run: () => Promise<unknown>, limit: Limit) => unknown
 
@@ -18,6 +18,10 @@ export type RunnerHooks =
 interface TestContext {
   readonly onTestFinished?: (run: () => void) => void
   readonly after?: (run: () => void) => void
+}
+
+interface MochaContext {
+  readonly timeout?: (limitMs: number) => void
 }
 
 /** jest gives this to every module that it loads. */
@@ -54,14 +58,21 @@ function namesOf(hooks: RunnerHooks): Record<'first' | 'each' | 'last', Hook<num
   if (!has('beforeAll', 'beforeEach', 'afterAll') && !has('before', 'beforeEach', 'after')) {
     throw new SandboxRefusal(
       'BAD_OPTIONS',
-      "useSandbox() first takes the runner's hooks: { beforeAll, beforeEach, afterAll } of vitest or jest, or { before, beforeEach, after } of node:test",
+      "useSandbox() first takes the runner's hooks: { beforeAll, beforeEach, afterAll } of vitest or jest, or { before, beforeEach, after } of node:test or mocha",
     )
   }
   if ('beforeAll' in hooks) return { first: hooks.beforeAll, each: hooks.beforeEach, last: hooks.afterAll }
   const inMs =
     (hook: Hook<{ timeout: number }>): Hook<number> =>
     (run, timeout) =>
-      hook(run, { timeout })
+      // mocha takes no options, and would call a function with a parameter as one with a callback.
+      hook(
+        function (this: MochaContext | undefined, ...context: []) {
+          if (typeof this?.timeout === 'function') this.timeout(timeout)
+          return run(...context)
+        },
+        { timeout },
+      )
   return { first: inMs(hooks.before), each: inMs(hooks.beforeEach), last: inMs(hooks.after) }
 }
 

@@ -28,7 +28,7 @@ export interface TestSandbox extends SandboxFacts, FaultCalls {
 
 /**
  * Gives the tests of a file, or of a `describe`, a sandbox that is clean and whole before each test. The files of a run take turns on one.
- * @param hooks `{ beforeAll, beforeEach, afterAll }` of vitest or jest, or `{ before, beforeEach, after }` of node:test
+ * @param hooks `{ beforeAll, beforeEach, afterAll }` of vitest or jest, or `{ before, beforeEach, after }` of node:test or mocha
  * @throws SandboxRefusal BAD_OPTIONS
  */
 export function useSandbox(hooks: RunnerHooks, options: TestSandboxOptions = {}): TestSandbox {

@@ -9,7 +9,11 @@ export interface ProcessMark {
 }
 
 export function ownMark(): ProcessMark {
-  return { pid: process.pid, startedAt: startOf(process.pid) }
+  return markOf(process.pid)
+}
+
+export function markOf(pid: number): ProcessMark {
+  return { pid, startedAt: startOf(pid) }
 }
 
 export function isStillAlive({ pid, startedAt }: ProcessMark): boolean {
@@ -39,7 +43,8 @@ function startOf(pid: number): string | undefined {
     const words = readFileSync(`/proc/${pid}/stat`, 'latin1')
       .replace(/^.*\) /s, '')
       .split(' ')
-    return `${boot} ${words[19]}`
+    // A process that has ended keeps its pid until its parent asks for the exit code.
+    return words[0] === 'Z' ? undefined : `${boot} ${words[19]}`
   } catch {
     return undefined
   }
