@@ -38,13 +38,34 @@ export async function drillCommand(argv: string[], io: CliIo): Promise<number> {
       else io.stdout.write(yaml)
       exitCode = Number(yaml === undefined)
     })
-  withEngines(
-    program.command('run <drill>').description('run a drill, given by its name or its YAML file, and score it'),
-  ).action((name: string, options: RunOptions) =>
-    run(() => ({ kind: 'drill', yaml: drillText(name), isGuided: false }), options),
-  )
+  addRun(program, run)
   addExperiments(program, run)
   return runProgram(program, argv, () => exitCode)
+}
+
+function addRun(program: Command, run: (settings: () => Rehearsed, options: RunOptions) => Promise<void>): void {
+  const command = program
+    .command('run <drill> [command...]')
+    .description(
+      'run a drill, given by its name or its YAML file, and score it; with a command, score that application too',
+    )
+    .usage('[options] <drill> [-- <command...>]')
+  withEngines(command)
+    .addOption(new Option('--port <n>', 'the first port to which clients connect').argParser(wholeNumber(1024, 55_000)))
+    .option('--health <url>', 'answers with 2xx while the application is ready and well')
+    .option('--error-text <text>', 'count the lines of the application’s output that contain this as its errors')
+    .option('--junit <file>', 'also write the results as JUnit XML')
+    .action((name: string, words: string[], options: RunOptions & { port?: number; health?: string }) => {
+      const { port, health: healthUrl, errorText } = options
+      if (errorText === '') command.error('error: --error-text needs a text')
+      if (words.length === 0 && (healthUrl ?? errorText) !== undefined)
+        command.error('error: --health and --error-text need a command after --')
+      const given = words.length === 0 ? { port } : { application: { port, healthUrl } }
+      return run(() => ({ kind: 'drill', yaml: drillText(name), isGuided: false, ...given }), {
+        ...options,
+        command: words.length === 0 ? undefined : words,
+      })
+    })
 }
 
 function addExperiments(

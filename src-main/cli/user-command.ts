@@ -1,5 +1,6 @@
-import { type ChildProcess, spawn } from 'node:child_process'
+import { type ChildProcess, spawn, type StdioOptions } from 'node:child_process'
 import { constants } from 'node:os'
+import type { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { systemText } from '../client/connect-failure.ts'
 import type { Environment } from '../sandbox/environment.ts'
@@ -40,7 +41,7 @@ export class UserCommand {
   /** @param usesTerminal it stays in this process's group, the only one that may read the terminal */
   constructor(
     [program, ...words]: readonly string[],
-    options: { env: Environment; guard: ServerGuard; usesTerminal: boolean; stdio: ('inherit' | 'ignore' | number)[] },
+    options: { env: Environment; guard: ServerGuard; usesTerminal: boolean; stdio: StdioOptions },
   ) {
     const hasGroup = !options.usesTerminal && process.platform !== 'win32'
     this.#guard = options.guard
@@ -57,6 +58,11 @@ export class UserCommand {
         }),
       )
     })
+  }
+
+  /** Those that are pipes. */
+  get outputs(): Readable[] {
+    return [this.#child.stdout, this.#child.stderr].filter((stream) => stream !== null)
   }
 
   /** @param signal 0 only looks @returns whether any of its processes was there */

@@ -16,7 +16,18 @@ export const drillSchemas = {
   'drill.read': v.object({ yaml }),
   /** Answers at once; `drill.changed` tells the rest. Stops the sandbox of the run before. Refused while another run is going on. */
   'drill.start': v.variant('kind', [
-    v.object({ kind: v.literal('drill'), engine, yaml, isGuided: v.boolean() }),
+    v.object({
+      kind: v.literal('drill'),
+      engine,
+      yaml,
+      isGuided: v.boolean(),
+      application: v.optional(
+        v.object({
+          port: v.optional(between(1024, 55_000)),
+          healthUrl: v.optional(v.pipe(v.string(), v.maxLength(2000))),
+        }),
+      ),
+    }),
     v.object({ kind: v.literal('stopwatch'), engine, fault: v.picklist(['kill', 'pause', 'cut']), nodeTimeoutMs }),
     v.object({
       kind: v.literal('write-loss'),

@@ -177,7 +177,49 @@ export interface DrillStep {
   readonly checks: readonly Check[]
 }
 
+/** The user's application in a drill. */
+export interface ApplicationSettings {
+  /** The first of the ports to which it connects; any free ones if it is left out. */
+  readonly port?: number | undefined
+  /** Answers with 2xx while the application is well. */
+  readonly healthUrl?: string | undefined
+}
+
+export interface ApplicationCheck {
+  readonly status: 'met' | 'missed'
+  /** What was expected, and what was found. */
+  readonly text: Message
+  readonly result: Message
+  /** Only if it was missed. */
+  readonly advice?: Message | undefined
+  /** The same in the code of the application's client library. */
+  readonly setting?: string | undefined
+}
+
+/** What the application has sent and got since it started. Only commands with keys count. */
+export interface ApplicationCounts {
+  readonly answered: number
+  readonly writesAcknowledged: number
+  /** Commands that got an error other than a redirect, or no reply. Its client may have sent them again. */
+  readonly failed: number
+  readonly redirects: number
+  readonly connections: number
+  /** Lines of its output with the text that the user has given. */
+  readonly errorLines: number | undefined
+}
+
+export interface ApplicationReport {
+  /** Where it connects. */
+  readonly addresses: readonly string[]
+  readonly isAwaited: boolean
+  /** As they name themselves. */
+  readonly libraries: readonly string[]
+  readonly counts: ApplicationCounts
+  readonly checks: readonly ApplicationCheck[]
+}
+
 export interface DrillReport {
+  readonly application?: ApplicationReport | undefined
   readonly title: Words
   readonly steps: readonly DrillStep[]
   readonly metCount: number
@@ -199,7 +241,13 @@ export interface DrillListing {
 export type RunSettings = { readonly engine: RunEngine } &
   /** A guided drill waits at each fault and operation until the user has done it. Otherwise it does them itself. */
   (
-    | { readonly kind: 'drill'; readonly yaml: string; readonly isGuided: boolean }
+    | {
+        readonly kind: 'drill'
+        readonly yaml: string
+        readonly isGuided: boolean
+        readonly application?: ApplicationSettings | undefined
+        /** The nodes' first port, without an application. */ readonly port?: number | undefined
+      }
     | { readonly kind: 'stopwatch'; readonly fault: 'kill' | 'pause' | 'cut'; readonly nodeTimeoutMs: number }
     /** `waitReplicas`: a write only counts as acknowledged once WAIT has confirmed it for so many replicas. */
     | {

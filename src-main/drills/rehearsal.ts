@@ -1,10 +1,13 @@
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
+import { HOST } from '../sandbox/host.ts'
+import { claimPort } from '../sandbox/port-claims.ts'
 import type { SandboxOptions } from '../sandbox/options.ts'
 import type { Sandbox } from '../sandbox/sandbox.ts'
 import { errorText } from '../shared/error.ts'
 import type { Run, RunReport, RunSettings } from './drill-data.ts'
 import { playOf } from './plays.ts'
+import type { Launch } from './stage/launch.ts'
 import type { Play } from './stage/play.ts'
 import { Stage } from './stage/stage.ts'
 
@@ -14,6 +17,7 @@ const TELL_EVERY_MS = 200
 export interface Theatre {
   open(options: SandboxOptions): Promise<Sandbox>
   close(sandbox: Sandbox): Promise<void>
+  readonly launch?: Launch | undefined
 }
 
 /** One run of a drill or an experiment, on a new sandbox. So no fault ever touches a key of the user's. */
@@ -91,6 +95,7 @@ export class Rehearsal {
   async #run(play: Play): Promise<Run> {
     const timer = setInterval(() => this.tell(), TELL_EVERY_MS)
     let stage: Stage | undefined
+    const claims = await Promise.all((play.sparedPorts ?? []).map((port) => claimPort(HOST, port)))
     try {
       this.#sandbox = await this.#theatre.open({
         ...play.cluster,
@@ -98,7 +103,7 @@ export class Rehearsal {
         name: `drill-${this.runId.slice(0, 6)}`,
       })
       this.#cancel.signal.throwIfAborted()
-      stage = new Stage(this.#sandbox, play.cluster.nodeTimeoutMs, this.#cancel.signal)
+      stage = new Stage(this.#sandbox, play.cluster.nodeTimeoutMs, this.#cancel.signal, this.#theatre.launch)
       await play.perform(stage)
       this.#ending = { status: 'done', reason: undefined }
     } catch (failure) {
@@ -110,6 +115,7 @@ export class Rehearsal {
     // Ends whatever the play has left running.
     this.#cancel.abort()
     stage?.close()
+    for (const release of claims) release?.()
     clearInterval(timer)
     this.tell()
     this.#play = undefined

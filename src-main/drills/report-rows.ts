@@ -1,5 +1,7 @@
 import type { Fault } from '../sandbox/faults/fault-data.ts'
+import { english } from '../shared/message.ts'
 import {
+  type ApplicationReport,
   type Check,
   type DrillReport,
   type Expectation,
@@ -37,18 +39,35 @@ export function rowsOf(report: RunReport): Row[] {
   }
 }
 
-function drillRows({ steps, metCount, checkCount, stopwatches }: DrillReport): Row[] {
+function drillRows({ steps, metCount, checkCount, stopwatches, application }: DrillReport): Row[] {
   return [
-    ...steps.flatMap(({ action, checks }, index) =>
-      checks.map((check, place): Row => [
-        `${index + 1}.${place + 1} ${nameOf(action)}: ${expectationInWords(check.expectation)}`,
-        resultOf(check),
-      ]),
-    ),
+    ...stepRows(steps),
     ...stopwatches.flatMap((reading, index) =>
       stopwatchRows(reading).map(([name, value]): Row => [`failover ${index + 1}: ${name}`, value]),
     ),
+    ...(application === undefined ? [] : applicationRows(application)),
     ['score', `${metCount} of ${checkCount}`],
+  ]
+}
+
+/** One for each of the steps' checks, in their order. */
+export function stepRows(steps: DrillReport['steps']): Row[] {
+  return steps.flatMap(({ action, checks }, index) =>
+    checks.map((check, place): Row => [
+      `${index + 1}.${place + 1} ${nameOf(action)}: ${expectationInWords(check.expectation)}`,
+      resultOf(check),
+    ]),
+  )
+}
+
+function applicationRows({ counts, checks }: ApplicationReport): Row[] {
+  return [
+    ['application: commands answered', `${counts.answered} (${counts.writesAcknowledged} writes)`],
+    ['application: redirects, connections', `${counts.redirects}, ${counts.connections}`],
+    ...checks.map(({ text, status, result }, index): Row => [
+      `application ${index + 1}: ${english(text)}`,
+      `${status === 'met' ? 'ok' : 'MISSED'}: ${english(result)}`,
+    ]),
   ]
 }
 

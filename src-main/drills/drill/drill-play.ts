@@ -2,7 +2,8 @@ import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import type { Fault } from '../../sandbox/faults/fault-data.ts'
 import { HOST } from '../../sandbox/host.ts'
 import { makeChange } from '../../trib/api.ts'
-import type { Check, DrillStep, Operation, RunReport } from '../drill-data.ts'
+import { Application } from '../application/application.ts'
+import type { ApplicationSettings, Check, DrillStep, Operation, RunReport } from '../drill-data.ts'
 import { drillMessages } from '../messages.ts'
 import { ExampleKeys } from '../stage/example-keys.ts'
 import type { Play } from '../stage/play.ts'
@@ -32,32 +33,49 @@ interface Step extends Omit<DrillStep, 'status' | 'checks'> {
 /** Takes a drill step by step while writers append to each shard, and scores its expectations. */
 export class DrillPlay implements Play {
   readonly cluster: Play['cluster']
+  readonly sparedPorts: readonly number[]
   readonly #drill: Drill
   readonly #isGuided: boolean
   readonly #stopwatches: Stopwatch[] = []
   readonly #timing: Promise<unknown>[] = []
+  readonly #applicationSettings: ApplicationSettings | undefined
+  #application: Application | undefined
   #stage!: Stage
   #steps: readonly Step[] = []
   #move: SlotMove | undefined
   #isAsked = false
 
-  constructor(drill: Drill, isGuided: boolean) {
+  constructor(
+    drill: Drill,
+    {
+      isGuided,
+      application,
+      port,
+    }: { isGuided: boolean; application?: ApplicationSettings | undefined; port?: number | undefined },
+  ) {
     const { primaries, replicas, nodeTimeout } = drill.cluster
     this.#drill = drill
     this.#isGuided = isGuided
+    this.#applicationSettings = application
+    const first = application?.port
+    this.sparedPorts =
+      first === undefined ? [] : Array.from({ length: primaries * (replicas + 1) + 1 }, (_, at) => first + at)
     this.cluster = {
       masters: primaries,
       replicas,
       nodeTimeoutMs: nodeTimeout,
+      port,
       relay: drill.steps.some((step) => LINK_FAULTS.includes(step.do)),
     }
   }
 
   get report(): RunReport | undefined {
     if (this.#steps.length === 0) return undefined
-    const checks = this.#steps.flatMap((step) => step.checks)
+    const application = this.#application?.report
+    const checks = [...this.#steps.flatMap((step) => step.checks), ...(application?.checks ?? [])]
     return {
       kind: 'drill',
+      application,
       title: this.#drill.title,
       steps: this.#steps.map((step) => ({ ...step, checks: [...step.checks] })),
       metCount: checks.filter(({ status }) => status === 'met').length,
@@ -78,14 +96,26 @@ export class DrillPlay implements Play {
     const cast = await stage.cast()
     const writers = new Writers(stage, cast, { pauseMs: WRITE_PAUSE_MS, waitReplicas: 0 })
     const examiner = new Examiner({ stage, cast, writers, keys, client: await stage.openClient() })
-    await writers.start()
-    await stage.sleep(LEAD_MS)
-    this.#steps = this.#castSteps(cast.flatMap(({ primary, replicas }) => [primary, ...replicas]))
+    const steps = this.#castSteps(cast.flatMap(({ primary, replicas }) => [primary, ...replicas]))
+    const settings = this.#applicationSettings
+    const application = (this.#application =
+      settings && new Application(stage, cast, settings, this.#drill.application))
     try {
-      for (const step of this.#steps) await this.#take(step, examiner)
+      if (application !== undefined) this.#steps = steps
+      await application?.start()
+      await writers.start()
+      await stage.sleep(LEAD_MS)
+      this.#steps = steps
+      for (const step of steps) {
+        if (application?.hasEnded) break
+        await this.#take(step, examiner)
+        await application?.followPromotions()
+      }
       await this.#move?.finish()
+      await application?.finish()
     } finally {
       for (const stopwatch of this.#stopwatches) stopwatch.stop()
+      await application?.close()
     }
     await writers.stop()
     for (const failure of await Promise.all(this.#timing)) if (failure !== undefined) throw failure

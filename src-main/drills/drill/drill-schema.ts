@@ -116,6 +116,16 @@ export const drillSchema = v.strictObject({
     }),
     {},
   ),
+  application: v.optional(
+    v.strictObject({
+      recovery: v.optional(duration(1, TEN_MINUTES_MS), '10s'),
+      stall: v.optional(duration(1, TEN_MINUTES_MS)),
+      errors: v.optional(whole(0, 1_000_000_000)),
+      staleRedirects: v.optional(whole(0, 1_000_000_000), 10),
+      connectionsPerSecond: v.optional(whole(1, 1_000_000_000), 200),
+    }),
+    {},
+  ),
   steps: v.pipe(
     v.array(step, toIssueMessage(drillMessages.needsList)),
     v.nonEmpty(toIssueMessage(drillMessages.needsStep)),

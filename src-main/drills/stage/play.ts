@@ -6,7 +6,10 @@ import type { Stage } from './stage.ts'
 export interface Play {
   readonly cluster: Required<Pick<SandboxOptions, 'masters' | 'replicas' | 'relay'>> & {
     readonly nodeTimeoutMs: number
+    readonly port?: number | undefined
   }
+  /** Ports that it needs for itself, so that no node may take them. */
+  readonly sparedPorts?: readonly number[]
   /** What has been seen so far; undefined while it is being prepared. */
   readonly report: RunReport | undefined
   perform(stage: Stage): Promise<void>

@@ -11,6 +11,7 @@ import type { Message } from '../../shared/message.ts'
 import type { ClientHabit } from '../drill-data.ts'
 import { drillMessages } from '../messages.ts'
 import type { ExampleClient } from './example-client.ts'
+import type { Launch } from './launch.ts'
 import { type Command, errorWordOf, NodeLinks } from './node-links.ts'
 
 const LOOK_EVERY_MS = 20
@@ -36,10 +37,13 @@ export class Stage {
   readonly sandbox: Sandbox
   readonly signal: AbortSignal
   readonly nodeTimeoutMs: number
+  /** Undefined where users start their application themselves. */
+  readonly launch: Launch | undefined
   readonly #opened: { close(): void }[] = []
   readonly links = this.openLinks()
 
-  constructor(sandbox: Sandbox, nodeTimeoutMs: number, signal: AbortSignal) {
+  constructor(sandbox: Sandbox, nodeTimeoutMs: number, signal: AbortSignal, launch?: Launch) {
+    this.launch = launch
     this.sandbox = sandbox
     this.nodeTimeoutMs = nodeTimeoutMs
     this.signal = signal

@@ -1,6 +1,9 @@
 import type { FindingCode, ProxyMode } from './report-data.ts'
 
-type Settings = Readonly<Partial<Record<FindingCode, string>>>
+/** recovery: it does not find a new primary. retries: it gives up on commands during a failover. reconnects: it connects without a pause. */
+export type SettingCode = FindingCode | 'recovery' | 'retries' | 'reconnects'
+
+type Settings = Readonly<Partial<Record<SettingCode, string>>>
 
 /** By the name that each library gives in CLIENT SETINFO. Frameworks add their own in brackets behind it. */
 const SETTINGS: readonly (readonly [name: RegExp, settings: Settings])[] = [
@@ -15,6 +18,10 @@ const SETTINGS: readonly (readonly [name: RegExp, settings: Settings])[] = [
       'replica-reads': "new Cluster(nodes, { scaleReads: 'master' })",
       'crossslot-transaction': 'client.pipeline() in place of client.multi()',
       churn: 'export const cluster = new Cluster(nodes)',
+      recovery: 'new Cluster(nodes, { slotsRefreshInterval: 5000, redisOptions: { commandTimeout: 2000 } })',
+      retries: 'new Cluster(nodes, { maxRedirections: 100, retryDelayOnFailover: 200, retryDelayOnClusterDown: 200 })',
+      reconnects:
+        'new Cluster(nodes, { retryDelayOnFailover: 200, clusterRetryStrategy: (n) => Math.min(100 * n, 2000) })',
     },
   ],
   [
@@ -27,6 +34,9 @@ const SETTINGS: readonly (readonly [name: RegExp, settings: Settings])[] = [
       'replica-moved': 'createCluster({ rootNodes, useReplicas: true })',
       'replica-reads': 'createCluster({ rootNodes, useReplicas: false })',
       churn: 'export const cluster = await createCluster({ rootNodes }).connect()',
+      recovery: 'createCluster({ rootNodes, topologyRefreshOnReconnectionAttemptStrategy: 500 })',
+      reconnects:
+        'createCluster({ rootNodes, defaults: { socket: { reconnectStrategy: (n) => Math.min(100 * n, 2000) } } })',
     },
   ],
   [
@@ -35,6 +45,9 @@ const SETTINGS: readonly (readonly [name: RegExp, settings: Settings])[] = [
       redirects: 'RedisCluster(host, port, reinitialize_steps=1)',
       'stale-table': 'RedisCluster(host, port, reinitialize_steps=1)',
       'crossslot-transaction': 'client.pipeline(transaction=False)',
+      recovery: 'RedisCluster(startup_nodes=all_nodes, socket_timeout=2)',
+      retries: 'RedisCluster(startup_nodes=all_nodes, retry=Retry(ConstantBackoff(0.2), 100))',
+      reconnects: 'RedisCluster(startup_nodes=all_nodes, retry=Retry(ExponentialBackoff(2, 0.1), 10))',
       'replica-moved': 'RedisCluster(host, port, read_from_replicas=True)',
       'replica-reads': 'RedisCluster(host, port, read_from_replicas=False)',
     },
@@ -45,6 +58,7 @@ const SETTINGS: readonly (readonly [name: RegExp, settings: Settings])[] = [
       redirects: 'ClusterTopologyRefreshOptions.builder().enableAllAdaptiveRefreshTriggers()',
       'stale-table':
         'ClusterTopologyRefreshOptions.builder().enableAllAdaptiveRefreshTriggers().enablePeriodicRefresh()',
+      recovery: 'ClusterTopologyRefreshOptions.builder().enableAllAdaptiveRefreshTriggers().enablePeriodicRefresh()',
       'replica-moved': 'connection.setReadFrom(ReadFrom.REPLICA_PREFERRED)',
       'replica-reads': 'connection.setReadFrom(ReadFrom.UPSTREAM)',
     },
@@ -56,12 +70,14 @@ const SETTINGS: readonly (readonly [name: RegExp, settings: Settings])[] = [
       'replica-moved': 'redis.ClusterOptions{ReadOnly: true}',
       'replica-reads': 'redis.ClusterOptions{ReadOnly: false, RouteByLatency: false, RouteRandomly: false}',
       churn: 'redis.ClusterOptions{MinIdleConns: 4}',
+      retries: 'redis.ClusterOptions{MaxRedirects: 30, MaxRetryBackoff: time.Second}',
+      reconnects: 'redis.ClusterOptions{MinRetryBackoff: 100 * time.Millisecond}',
     },
   ],
 ]
 
 /** How a library's own code follows the advice for a finding. */
-export function settingFor(library: string, code: FindingCode, mode: ProxyMode): string | undefined {
+export function settingFor(library: string, code: SettingCode, mode: ProxyMode): string | undefined {
   // The other settings are those of cluster clients.
   if (mode === 'single' && code !== 'crossslot-transaction') return undefined
   return SETTINGS.find(([name]) => name.test(library))?.[1][code]

@@ -52,10 +52,18 @@ export interface Attempt {
   readonly sentAtMs: number
 }
 
+export interface ProxyObserver {
+  opened(nowMs: number): void
+  /** @param outcome the node's reply, or why there is none */
+  hop(attempt: Attempt, outcome: Bytes | ConnectFailure, nowMs: number): void
+}
+
 export interface RecorderOptions {
   readonly mode: ProxyMode
   readonly onTrace?: ((trace: UnnumberedTrace) => void) | undefined
   readonly directory?: NodeDirectory | undefined
+  /** Times are by `performance.now()`. */
+  readonly observer?: ProxyObserver | undefined
 }
 
 /** Counts what passes the proxy, and joins the hops of each command into a trace. */
@@ -80,6 +88,7 @@ export class Recorder {
     const library = this.#library('')
     library.counts.connections++
     this.#openConnections++
+    this.#options.observer?.opened(nowMs)
     return { library, openedAtMs: nowMs, isClosedByProxy: false, hasGivenUp: false }
   }
 
@@ -113,6 +122,7 @@ export class Recorder {
 
   /** @param outcome the node's reply, or why there is none */
   hop(attempt: Attempt, outcome: Bytes | ConnectFailure, nowMs: number): void {
+    this.#options.observer?.hop(attempt, outcome, nowMs)
     const { command, visitor } = attempt
     const earlier = this.#journeys.isEmpty ? undefined : this.#journeys.take(command, attempt.sentAtMs)
     if (earlier === undefined) this.countCommand(command, visitor.library)

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Check } from '../../../src-main/contract/model.ts'
+  import type { ApplicationCheck, Check } from '../../../src-main/contract/model.ts'
   import HealthMark from '../../ui/HealthMark.svelte'
   import { expectationText, measuredText } from './drill-words.ts'
   import { getLanguage } from '../../i18n/language.svelte.ts'
 
-  const { checks, isInline = false }: { checks: readonly Check[]; isInline?: boolean } = $props()
+  const { checks, isInline = false }: { checks: readonly (Check | ApplicationCheck)[]; isInline?: boolean } = $props()
   const i18n = getLanguage()
   const LOOKS = {
     ahead: { tone: 'muted', shape: 'question' },
@@ -21,7 +21,14 @@
       <li class={check.status} data-testid="drill-check" data-status={check.status}>
         <span class="mark" role="img" aria-label={status} title={status}><HealthMark {...LOOKS[check.status]} /></span>
         <span>
-          {expectationText(check.expectation, i18n.messages)}<strong>{measuredText(check, i18n.messages)}</strong>
+          {#if 'expectation' in check}
+            {expectationText(check.expectation, i18n.messages)}<strong>{measuredText(check, i18n.messages)}</strong>
+          {:else}
+            {i18n.messages.render(check.text)}<strong>{i18n.messages.render(check.result)}</strong>
+            {#if check.advice !== undefined}<span class="advice">
+                {i18n.messages.render(check.advice)} <code>{check.setting}</code>
+              </span>{/if}
+          {/if}
         </span>
       </li>
     {/each}
@@ -55,6 +62,11 @@
     margin-left: var(--space-2);
     color: var(--ink);
     font-weight: 600;
+  }
+
+  .advice {
+    display: block;
+    color: var(--ink-soft);
   }
 
   .missed,

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { inLanguage } from './drill-words.ts'
   import { getLanguage } from '../../i18n/language.svelte.ts'
+  import ApplicationFields from './ApplicationFields.svelte'
   import DrillChoice from './DrillChoice.svelte'
   import DrillSteps from './DrillSteps.svelte'
   import ReadingsTable from './ReadingsTable.svelte'
@@ -25,6 +26,9 @@
     engine: drills.engine,
     yaml: drills.chosen.yaml,
     isGuided: drills.isGuided,
+    application: drills.application.isOn
+      ? { port: drills.application.port, healthUrl: drills.application.healthUrl.trim() || undefined }
+      : undefined,
   }}
   {run}
   title={title === undefined ? text.choice : inLanguage(title, i18n.tag)}
@@ -38,6 +42,7 @@
       </select>
     </label>
   {/snippet}
+  {#snippet notes()}<ApplicationFields />{/snippet}
   {#snippet report()}
     {#if run?.report !== undefined}<DrillSteps {run} report={run.report} />{/if}
   {/snippet}

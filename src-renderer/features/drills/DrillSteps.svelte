@@ -5,6 +5,7 @@
   import { isFault, presentStep, type RunOf } from './runs.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
   import StepMark from '../topology/inspector/StepMark.svelte'
+  import ApplicationVerdict from './ApplicationVerdict.svelte'
   import CheckList from './CheckList.svelte'
   import { connectionOf, showSandbox } from './show-sandbox.ts'
   import StopwatchChart from './StopwatchChart.svelte'
@@ -27,6 +28,10 @@
   })
 </script>
 
+{#if report.application !== undefined}<ApplicationVerdict
+    application={report.application}
+    isRunning={run.status === 'running'}
+  />{/if}
 {#if isDone}
   <div role="status" data-testid="drill-score" data-met={report.metCount} data-of={report.checkCount}>
     <FindingCard tone={report.metCount === report.checkCount ? 'ok' : 'bad'} code="score">

@@ -35,6 +35,7 @@ export class Drills {
   #chosen = $state.raw<DrillListing | undefined>(undefined)
   engine = $state<RunEngine>('embedded')
   isGuided = $state(true)
+  application = $state({ isOn: false, port: 7300, healthUrl: '' })
   stopwatch = $state({ fault: 'kill' as 'kill' | 'pause' | 'cut', nodeTimeoutMs: 2000 })
   writeLoss = $state({
     fault: 'minority-cut' as LossFault,
@@ -149,6 +150,8 @@ export class Drills {
     else if (settings.kind === 'resharding') this.resharding = { ...settings }
     else {
       this.isGuided = settings.isGuided
+      const { port = this.application.port, healthUrl = '' } = settings.application ?? {}
+      this.application = { isOn: settings.application !== undefined, port, healthUrl }
       this.#chosen = this.builtIn.find(({ yaml }) => yaml === settings.yaml)
       if (this.#chosen === undefined) await this.read('', settings.yaml)
     }

@@ -46,7 +46,9 @@ export function progressOf({ report }: Run): number | undefined {
 
 /** The number, from 0, of the step that a drill is at; -1 unless it is running. */
 export function presentStep(run: RunOf<'drill'>): number {
-  return run.status === 'running' ? (run.report?.steps.findIndex(({ status }) => status !== 'done') ?? -1) : -1
+  return run.status === 'running' && !run.report?.application?.isAwaited
+    ? (run.report?.steps.findIndex(({ status }) => status !== 'done') ?? -1)
+    : -1
 }
 
 /** What a guided drill waits for. */

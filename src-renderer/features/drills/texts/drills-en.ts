@@ -90,6 +90,15 @@ export const drillsEn = {
         lost: (count: string) => `${count} lost`,
         longest: (time: string) => `longest: ${time}`,
       },
+      application: {
+        include: 'Also test my application. The drill waits until I have started it.',
+        port: 'Port that it connects to',
+        healthUrl: 'Its health URL (optional)',
+        heading: 'Your application',
+        awaited: 'Start it now, with a cluster client that connects to',
+        counts: (answered: string, writes: string, failed: string) =>
+          `Commands answered: ${answered}. Writes among them: ${writes}. Refused or unanswered: ${failed}.`,
+      },
       checks: { ahead: 'Not checked yet', checking: 'Being checked', met: 'Met', missed: 'Missed' },
     },
     stopwatch: {

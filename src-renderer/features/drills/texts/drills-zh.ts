@@ -91,6 +91,15 @@ export const drillsZh: Wording<typeof drillsEn> = {
         lost: (count) => `丢失 ${count} 次`,
         longest: (time) => `最长 ${durationZh(time)}`,
       },
+      application: {
+        include: '同时测试我的应用。演练会等我启动它。',
+        port: '应用连接的端口',
+        healthUrl: '应用的健康检查 URL（可选）',
+        heading: '你的应用',
+        awaited: '现在请启动它，并让集群客户端连接到',
+        counts: (answered, writes, failed) =>
+          `已回复的命令：${answered}。其中写入：${writes}。被拒绝或没有回复：${failed}。`,
+      },
       checks: { ahead: '尚未检查', checking: '正在检查', met: '已达成', missed: '未达成' },
     },
     stopwatch: {
