@@ -46,8 +46,9 @@ const SETTINGS: readonly (readonly [name: RegExp, settings: Settings])[] = [
       'stale-table': 'RedisCluster(host, port, reinitialize_steps=1)',
       'crossslot-transaction': 'client.pipeline(transaction=False)',
       recovery: 'RedisCluster(startup_nodes=all_nodes, socket_timeout=2)',
-      retries: 'RedisCluster(startup_nodes=all_nodes, retry=Retry(ConstantBackoff(0.2), 100))',
-      reconnects: 'RedisCluster(startup_nodes=all_nodes, retry=Retry(ExponentialBackoff(2, 0.1), 10))',
+      // The cluster client takes only the count from its own `retry`, and uses that up without a pause.
+      retries:
+        'Retry(ConstantBackoff(0.2), 100, (RedisError,)).call_with_retry(lambda: cluster.get(key), lambda error: None)',
       'replica-moved': 'RedisCluster(host, port, read_from_replicas=True)',
       'replica-reads': 'RedisCluster(host, port, read_from_replicas=False)',
     },

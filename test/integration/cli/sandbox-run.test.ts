@@ -112,7 +112,11 @@ describe('sandbox run', () => {
           })
           onTestFinished(() => void running.child.kill('SIGKILL'))
           const exited = new Promise((resolve) => running.child.once('exit', resolve))
-          const [, pid, nodes] = await until('the command runs', () => /^(\d+) (\S+)\n/.exec(running.output()) ?? false, 60_000)
+          const [, pid, nodes] = await until(
+            'the command runs',
+            () => /^(\d+) (\S+)\n/.exec(running.output()) ?? false,
+            60_000,
+          )
           expect(processes().length).toBeGreaterThan(3)
           process.kill(whom === 'command' ? Number(pid) : running.pid, signal)
           expect(await exited).toBe(code)

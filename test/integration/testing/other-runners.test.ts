@@ -6,7 +6,7 @@ import { builtSlotscope, isMissing, run, slotscope } from '../../tools/support/p
 import { IS_FULL } from '../../tools/support/tier.ts'
 
 const ROOT = join(import.meta.dirname, '../../..')
-const GUIDE = readFileSync(join(ROOT, 'docs/guide/any-language.md'), 'utf8')
+const GUIDE = readFileSync(join(ROOT, 'docs/reference/any-language.md'), 'utf8')
 const GO_PACKAGES = '/usr/share/gocode'
 const SLOW = { timeout: 180_000 }
 
