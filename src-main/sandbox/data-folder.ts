@@ -4,7 +4,7 @@ import { asciiLower, asciiTrim } from '../shared/ascii.ts'
 import { appDataFolder } from '../shared/system/app-data.ts'
 import type { StandingFaults } from './faults/fault-data.ts'
 import { hiddenHostOf } from './faults/hidden-address.ts'
-import { emptyFolder, holderOf, lockFolder, unlockFolder } from './folder-lock.ts'
+import { emptyFolder, hasLock, holderOf, lockFolder, unlockFolder } from './folder-lock.ts'
 import { HOST } from './host.ts'
 import { sandboxMessages } from './messages.ts'
 import type { NodeRole } from './modes/mode.ts'
@@ -169,6 +169,8 @@ export interface Leftover {
 export function removeLeftFolders(root = sandboxesFolder()): Leftover[] {
   return foldersIn(root).flatMap((entry) => {
     const path = join(root, entry)
+    // A folder with neither is not a sandbox's.
+    if (!hasLock(path) && !existsSync(join(path, DESCRIPTION_FILE))) return []
     if (readKept(path) !== undefined || lockFolder(path) !== undefined) return []
     const description = readDescription(path)
     const isRemoved = description === undefined ? !existsSync(join(path, DESCRIPTION_FILE)) : description.keep === false

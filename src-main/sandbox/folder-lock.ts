@@ -19,6 +19,11 @@ export function holderOf(path: string): number | undefined {
   return livingHolder(join(path, LOCK_FILE))?.pid
 }
 
+/** Also if its holder is gone. */
+export function hasLock(path: string): boolean {
+  return existsSync(join(path, LOCK_FILE))
+}
+
 /** Locks the folder, and creates it if it is missing. @returns the process that has it already, if one does */
 export function lockFolder(path: string): number | undefined {
   const mark = ownMark()

@@ -171,10 +171,10 @@ it('sandbox clean removes what a killed sandbox has left, and nothing else', asy
   onTestFinished(() => Promise.all(all.map((each) => each.stop())))
   await until('they are ready', () => all.every((each) => each.output().includes('is ready')), 60_000)
   await Promise.all(all.slice(0, 2).map((each) => each.stop('SIGKILL')))
-  mkdirSync(join(home, 'sandboxes/damaged'))
+  for (const name of ['damaged', 'notes']) mkdirSync(join(home, 'sandboxes', name))
   writeFileSync(join(home, 'sandboxes/damaged/sandbox.json'), '{"name": "dam')
   expect([(await sandbox('clean')).stdout, folders()]).toEqual([
     expect.stringMatching(/^damaged: not removed.*\nkilled: removed\n$/),
-    ['damaged', 'kept', 'running'],
+    ['damaged', 'kept', 'notes', 'running'],
   ])
 })
