@@ -1,6 +1,6 @@
 import { Option } from 'commander'
-import { removeLeftControl } from '../sandbox/control.ts'
-import { listSandboxes, nodesIn, removeLeftFolders } from '../sandbox/data-folder.ts'
+import { liveAmong, removeLeftControl } from '../sandbox/control.ts'
+import { leftControls, listSandboxes, nodesIn, removeLeftFolders } from '../sandbox/data-folder.ts'
 import { endLeftServers } from '../sandbox/left-servers.ts'
 import { quietProgram, runProgram } from './arguments.ts'
 import { takeDaemonOrder } from './daemon.ts'
@@ -48,8 +48,9 @@ export async function sandboxCommand(argv: string[], io: CliIo): Promise<number>
 }
 
 async function clean(io: CliIo): Promise<void> {
-  await endLeftServers()
-  const leftovers = removeLeftFolders()
+  const liveControls = await liveAmong(leftControls())
+  await endLeftServers(undefined, liveControls)
+  const leftovers = removeLeftFolders(liveControls)
   for (const { name, isRemoved, control } of leftovers) {
     if (control !== undefined) removeLeftControl(control)
     io.stdout.write(

@@ -154,6 +154,19 @@ function socketPlace(folder: string, sandboxId: string): { path: string; dispose
   return { path: join(short, 'control.sock'), dispose: () => rmSync(short, { recursive: true, force: true }) }
 }
 
+/** Those of these control sockets at which a sandbox still listens. */
+export async function liveAmong(paths: readonly string[]): Promise<string[]> {
+  const isLive = (path: string): Promise<boolean> =>
+    new Promise((resolve) => {
+      const socket = connect(path, () => {
+        socket.destroy()
+        resolve(true)
+      }).once('error', () => resolve(false))
+    })
+  const answers = await Promise.all(paths.map(isLive))
+  return paths.filter((_, at) => answers[at])
+}
+
 /** Removes the socket of a sandbox that has crashed, if it had a temporary folder of its own. */
 export function removeLeftControl(path: string): void {
   const folder = dirname(path)

@@ -90,7 +90,7 @@ export function takeDataFolder(name: string | undefined, root = sandboxesFolder(
   for (let number = 1; ; number++) {
     const candidate = `sandbox-${number}`
     const path = join(root, candidate)
-    if (readKept(path) !== undefined || lockFolder(path) !== undefined) continue
+    if (readKept(path) !== undefined || isDamaged(path) || lockFolder(path) !== undefined) continue
     const folder = lockedFolder(candidate, path)
     if (folder.kept === undefined) return folder
     // Another process has kept data there in the meantime.
@@ -131,11 +131,16 @@ export interface LeftNodeFolder {
 }
 
 /** The node folders of sandboxes whose process is gone. Embedded nodes are left out: they ended with that process. */
-export function leftNodeFolders(root = sandboxesFolder()): LeftNodeFolder[] {
+export function leftNodeFolders(root = sandboxesFolder(), liveControls: readonly string[] = []): LeftNodeFolder[] {
   return foldersIn(root).flatMap((entry) => {
     const path = join(root, entry)
     const description = readDescription(path)
-    if (holderOf(path) !== undefined || description?.engine === 'embedded') return []
+    if (
+      holderOf(path) !== undefined ||
+      description?.engine === 'embedded' ||
+      liveControls.includes(description?.control ?? '')
+    )
+      return []
     const isKept = readKept(path) !== undefined
     return foldersIn(path).flatMap((node) => {
       const port = Number(/^node-(\d+)$/.exec(node)?.[1] ?? 0)
@@ -165,15 +170,23 @@ export interface Leftover {
   readonly control: string | undefined
 }
 
-/** Deletes the folders of sandboxes whose process is gone, except kept data. */
-export function removeLeftFolders(root = sandboxesFolder()): Leftover[] {
+/** Where the sandboxes took requests whose process is not to be seen. One that runs in another container still does. */
+export function leftControls(root = sandboxesFolder()): string[] {
+  return foldersIn(root).flatMap((entry) =>
+    holderOf(join(root, entry)) === undefined ? (readDescription(join(root, entry))?.control ?? []) : [],
+  )
+}
+
+/** Deletes the folders of sandboxes whose process is gone, except kept data. @param liveControls of those that run all the same */
+export function removeLeftFolders(liveControls: readonly string[], root = sandboxesFolder()): Leftover[] {
   return foldersIn(root).flatMap((entry) => {
     const path = join(root, entry)
+    if (liveControls.includes(readDescription(path)?.control ?? '')) return []
     // A folder with neither is not a sandbox's.
     if (!hasLock(path) && !existsSync(join(path, DESCRIPTION_FILE))) return []
     if (readKept(path) !== undefined || lockFolder(path) !== undefined) return []
     const description = readDescription(path)
-    const isRemoved = description === undefined ? !existsSync(join(path, DESCRIPTION_FILE)) : description.keep === false
+    const isRemoved = description === undefined ? !isDamaged(path) : description.keep === false
     if (isRemoved) emptyFolder(path)
     unlockFolder(path)
     return description?.keep ? [] : { name: description?.name ?? entry, isRemoved, control: description?.control }
@@ -234,6 +247,11 @@ class LockedFolder implements DataFolder {
 /** Some systems don't tell folders apart by case or spaces, so names that differ only in these share a folder. */
 function folderName(name: string): string {
   return asciiLower(asciiTrim(name)).replaceAll(' ', '_')
+}
+
+/** Then nobody knows whether its data were kept on purpose. */
+function isDamaged(path: string): boolean {
+  return readDescription(path) === undefined && existsSync(join(path, DESCRIPTION_FILE))
 }
 
 function readKept(path: string): SandboxDescription | undefined {

@@ -19,8 +19,8 @@ const SAVING_TIMEOUT_MS = 30_000
  * folders that the next sandbox takes. Each server is asked for its folder first, because the port may belong to somebody else's server by
  * now.
  */
-export async function endLeftServers(root?: string): Promise<void> {
-  await Promise.all(leftNodeFolders(root).map(endLeftServer))
+export async function endLeftServers(root?: string, liveControls?: readonly string[]): Promise<void> {
+  await Promise.all(leftNodeFolders(root, liveControls).map(endLeftServer))
 }
 
 async function endLeftServer({ path, host, port, isKept }: LeftNodeFolder): Promise<void> {

@@ -171,10 +171,19 @@ it('sandbox clean removes what a killed sandbox has left, and nothing else', asy
   onTestFinished(() => Promise.all(all.map((each) => each.stop())))
   await until('they are ready', () => all.every((each) => each.output().includes('is ready')), 60_000)
   await Promise.all(all.slice(0, 2).map((each) => each.stop('SIGKILL')))
+  // As a sandbox of another container looks from here.
+  writeFileSync(join(home, 'sandboxes/running/lock.json'), JSON.stringify({ pid: all[0].pid }))
   for (const name of ['damaged', 'notes']) mkdirSync(join(home, 'sandboxes', name))
   writeFileSync(join(home, 'sandboxes/damaged/sandbox.json'), '{"name": "dam')
   expect([(await sandbox('clean')).stdout, folders()]).toEqual([
     expect.stringMatching(/^damaged: not removed.*\nkilled: removed\n$/),
     ['damaged', 'kept', 'notes', 'running'],
   ])
+})
+
+it('a sandbox without a name does not take a folder whose description is damaged', async () => {
+  mkdirSync(join(home, 'sandboxes/sandbox-1'), { recursive: true })
+  writeFileSync(join(home, 'sandboxes/sandbox-1/sandbox.json'), '{"name": "san')
+  const { stdout } = await sandbox('run', ...SMALL, '--', 'sh', '-c', 'echo $SLOTSCOPE_SANDBOX')
+  expect([stdout, folders()]).toEqual(['sandbox-2\n', ['sandbox-1']])
 })
