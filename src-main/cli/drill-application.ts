@@ -1,8 +1,12 @@
 import { createInterface } from 'node:readline'
 import type { Launch } from '../drills/stage/launch.ts'
 import type { ServerGuard } from '../sandbox/hosts/server-guard.ts'
+import { withTimeout } from '../shared/timeout.ts'
 import type { CliIo } from './io.ts'
 import { UserCommand } from './user-command.ts'
+
+/** A process that has left its group may keep the pipes open. */
+const LAST_OUTPUT_MS = 2000
 
 /** Runs the user's command for a drill. All its output goes to standard error, so that standard output holds only the result. */
 export function launchOf(
@@ -20,17 +24,26 @@ export function launchOf(
       usesTerminal: false,
       stdio: ['ignore', output, output],
     })
-    let lineCount = 0
-    for (const input of command.outputs) {
-      input.on('data', (chunk: Buffer) => io.stderr.write(chunk))
-      createInterface({ input }).on('line', (line) => (lineCount += Number(line.includes(errorText!))))
-    }
+    let [lineCount, hasPrinted] = [0, false]
+    let stopping: Promise<unknown> | undefined
+    const closed = command.outputs.map((input) => {
+      input.on('data', (chunk: Buffer) => {
+        hasPrinted = true
+        io.stderr.write(chunk)
+      })
+      const lines = createInterface({ input }).on('line', (line) => (lineCount += Number(line.includes(errorText!))))
+      return new Promise((resolve) => lines.once('close', resolve))
+    })
     return {
       ended: command.ended,
       get errorLines() {
         return errorText === undefined ? undefined : lineCount
       },
-      stop: () => command.stop(),
+      get hasPrinted() {
+        return hasPrinted
+      },
+      stop: async () =>
+        void (await (stopping ??= command.stop().then(() => withTimeout(Promise.all(closed), LAST_OUTPUT_MS)))),
     }
   }
 }

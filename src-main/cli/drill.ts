@@ -1,4 +1,5 @@
 import { readFileSync, statSync } from 'node:fs'
+import { resolve } from 'node:path'
 import { InvalidArgumentError, Option, type Command } from 'commander'
 import { CLIENT_HABITS, LOSS_FAULTS, type RunEngine } from '../drills/drill-data.ts'
 import { BUILT_IN_DRILLS } from '../drills/drill/built-in-drills.ts'
@@ -57,6 +58,8 @@ function addRun(program: Command, run: (settings: () => Rehearsed, options: RunO
     .option('--junit <file>', 'also write the results as JUnit XML')
     .action((name: string, words: string[], options: RunOptions & { port?: number; health?: string }) => {
       const { port, health: healthUrl, errorText } = options
+      if (options.junit !== undefined && resolve(options.junit) === resolve(name))
+        command.error('error: --junit would overwrite the drill')
       if (errorText === '') command.error('error: --error-text needs a text')
       if (words.length === 0 && (healthUrl ?? errorText) !== undefined)
         command.error('error: --health and --error-text need a command after --')

@@ -37,6 +37,8 @@ export const drillMessages = defineMessages('drill', {
   milliseconds: (durationMs: number) => `${durationMs} ms`,
   writesAfter: (node: string, limitMs: number) => `Writes to ${node} within ${limitMs} ms of its promotion`,
   readsAfter: (node: string, limitMs: number) => `Reads from ${node} within ${limitMs} ms of its promotion`,
+  usesHitShards: 'Uses keys of each shard that a fault hits',
+  printedNothing: 'none seen, but it has printed nothing at all',
   shardUnused: 'it has used no key of that shard',
   unusedAdvice: 'Let the application use keys of every shard all the time, or the drill shows nothing.',
   staysUp: 'Stays up, and uses its shards again at the end',

@@ -84,8 +84,8 @@ export class Application {
       this.#note(finding)
   }
 
-  /** Gives the verdict, and ends it. */
-  async finish(): Promise<void> {
+  /** Ends it, and gives the verdict. @param hitPorts the nodes at which the steps were done */
+  async finish(hitPorts: readonly number[]): Promise<void> {
     await this.followPromotions()
     await this.#promotions!.stop()
     const isServed = await this.#untilServedAgain()
@@ -93,7 +93,20 @@ export class Application {
     const { healthUrl } = this.#settings
     if (healthUrl !== undefined) this.#note(await this.#healthFinding(healthUrl))
     const [exitCode, nowMs] = [this.#exitCode, performance.now()]
-    const figures = findingsOnTraffic(this.#traffic, this.#limits, this.#launched?.errorLines, nowMs)
+    const unusedCount = this.#cast.filter(
+      (shard) => !this.#traffic.shards.has(shard) && hitPorts.includes(shard.primary),
+    ).length
+    if (unusedCount > 0)
+      this.#note({
+        isMet: false,
+        text: drillMessages.usesHitShards,
+        result: drillMessages.no,
+        advice: drillMessages.unusedAdvice,
+      })
+    const stallMs = this.#traffic.longestStallMs(nowMs)
+    // It may write its log only now.
+    await this.#launched?.stop()
+    const figures = findingsOnTraffic(this.#traffic, this.#limits, stallMs, this.#launched)
     this.#note({
       isMet: isServed && exitCode === undefined,
       text: drillMessages.staysUp,

@@ -3,6 +3,7 @@ import type { Message } from '../../shared/message.ts'
 import type { ApplicationCheck } from '../drill-data.ts'
 import type { Drill } from '../drill/drill-schema.ts'
 import { drillMessages } from '../messages.ts'
+import type { LaunchedApplication } from '../stage/launch.ts'
 import type { Traffic } from './traffic.ts'
 
 export interface Finding {
@@ -23,12 +24,13 @@ export function checkOf({ isMet, text, result, advice, code }: Finding, librarie
 export function findingsOnTraffic(
   traffic: Traffic,
   limits: Drill['application'],
-  errorLines: number | undefined,
-  nowMs: number,
+  stallMs: number,
+  { errorLines, hasPrinted }: Partial<Pick<LaunchedApplication, 'errorLines' | 'hasPrinted'>> = {},
 ): Finding[] {
   // Each failover refuses commands, but none of that needs to reach the application's log.
   const { stall, errors = errorLines === undefined ? undefined : 0, staleRedirects, connectionsPerSecond } = limits
-  const [stallMs, errorCount] = [traffic.longestStallMs(nowMs), errorLines ?? traffic.counts.failed]
+  const errorCount = errorLines ?? traffic.counts.failed
+  const logged = hasPrinted ? drillMessages.errorLines(errorCount) : drillMessages.printedNothing
   return [
     {
       isMet: stallMs <= (stall ?? Infinity),
@@ -40,8 +42,7 @@ export function findingsOnTraffic(
     {
       isMet: errorCount <= (errors ?? Infinity),
       text: errors === undefined ? drillMessages.errors : drillMessages.errorsAtMost(errors),
-      result:
-        errorLines === undefined ? drillMessages.failedCommands(errorCount) : drillMessages.errorLines(errorCount),
+      result: errorLines === undefined ? drillMessages.failedCommands(errorCount) : logged,
       advice: errorLines === undefined ? drillMessages.failedAdvice : drillMessages.errorsAdvice,
       code: errorLines === undefined ? undefined : 'retries',
     },

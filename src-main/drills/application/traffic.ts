@@ -12,6 +12,7 @@ const SECOND_MS = 1000
 
 /** The application's use of the slots that one shard had at the start. */
 export interface ShardUse {
+  /** Once it has tried to write there, only writes count, or reads would hide that its writer has died. */
   answeredAtMs: number
   hasWritten: boolean
 }
@@ -80,6 +81,7 @@ export class Traffic implements ProxyObserver {
     if (visitor.library.name !== '') this.libraries.add(visitor.library.name)
     const work = this.#workOf(attempt)
     if (work.length === 0) return
+    for (const { slot, isWrite } of work) this.#useOf(slot, nowMs).hasWritten ||= isWrite
     if (typeof outcome !== 'string' || isError(outcome)) return this.#countFailure(attempt, outcome)
     if (outcome === QUEUED) this.#transactions.set(visitor, [...(this.#transactions.get(visitor) ?? []), ...work])
     // A client that has closed gets no reply, and a transaction whose watched key has changed does nothing.
@@ -105,12 +107,19 @@ export class Traffic implements ProxyObserver {
   #countAnswer({ slot, isWrite }: Work, port: number, nowMs: number): void {
     this.counts.answered++
     if (isWrite) this.counts.writesAcknowledged++
-    const shard = this.#cast.findLast(({ firstSlot }) => firstSlot <= slot)!
-    const before = this.shards.get(shard)
-    if (before !== undefined) this.#longestStallMs = Math.max(this.#longestStallMs, this.#stallMs(before, nowMs))
-    this.shards.set(shard, { answeredAtMs: nowMs, hasWritten: isWrite || before?.hasWritten === true })
+    const use = this.#useOf(slot, nowMs)
+    if (isWrite || !use.hasWritten) {
+      this.#longestStallMs = Math.max(this.#longestStallMs, this.#stallMs(use, nowMs))
+      use.answeredAtMs = nowMs
+    }
     const first = this.#firstAnswers.get(port)
     if (first !== undefined) first[isWrite ? 'writeAtMs' : 'readAtMs'] ??= nowMs
+  }
+
+  #useOf(slot: number, nowMs: number): ShardUse {
+    const shard = this.#cast.findLast(({ firstSlot }) => firstSlot <= slot)!
+    if (!this.shards.has(shard)) this.shards.set(shard, { answeredAtMs: nowMs, hasWritten: false })
+    return this.shards.get(shard)!
   }
 
   #stallMs({ answeredAtMs }: ShardUse, nowMs: number): number {

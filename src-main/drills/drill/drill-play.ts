@@ -112,7 +112,7 @@ export class DrillPlay implements Play {
         await application?.followPromotions()
       }
       await this.#move?.finish()
-      await application?.finish()
+      await application?.finish(steps.flatMap(({ action }) => (action && isFault(action) ? (action.ports ?? []) : [])))
     } finally {
       for (const stopwatch of this.#stopwatches) stopwatch.stop()
       await application?.close()

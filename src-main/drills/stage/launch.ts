@@ -6,6 +6,8 @@ export interface LaunchedApplication {
   readonly ended: Promise<{ readonly exitCode: number; readonly failure?: string | undefined }>
   /** Undefined if the user has not said how it logs an error. */
   readonly errorLines: number | undefined
+  readonly hasPrinted: boolean
+  /** Resolves when all that it has printed is counted. Idempotent. */
   stop(): Promise<void>
 }
 

@@ -35,6 +35,8 @@ const SETTINGS: readonly (readonly [name: RegExp, settings: Settings])[] = [
       'replica-reads': 'createCluster({ rootNodes, useReplicas: false })',
       churn: 'export const cluster = await createCluster({ rootNodes }).connect()',
       recovery: 'createCluster({ rootNodes, topologyRefreshOnReconnectionAttemptStrategy: 500 })',
+      retries:
+        'const retry = (send, n = 100) => send().catch((e) => (n ? sleep(200).then(() => retry(send, n - 1)) : Promise.reject(e)))',
       reconnects:
         'createCluster({ rootNodes, defaults: { socket: { reconnectStrategy: (n) => Math.min(100 * n, 2000) } } })',
     },

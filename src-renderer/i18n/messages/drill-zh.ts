@@ -36,6 +36,8 @@ export const drillZh: Translations['drill'] = {
   milliseconds: (durationMs) => `${durationMs} 毫秒`,
   writesAfter: (node, limitMs) => `在 ${node} 提升后 ${limitMs} 毫秒内向它写入`,
   readsAfter: (node, limitMs) => `在 ${node} 提升后 ${limitMs} 毫秒内从它读取`,
+  usesHitShards: '访问每个受故障影响的分片的键',
+  printedNothing: '未发现错误，但它没有任何输出',
   shardUnused: '它没有访问该分片的任何键',
   unusedAdvice: '请让应用持续访问每个分片的键，否则演练说明不了任何问题。',
   staysUp: '保持运行，并在最后重新访问它的各个分片',

@@ -139,6 +139,29 @@ describe.skipIf(isKindMissing('redis-8.8', 'drills against applications'))('a dr
   })
 
   it.each([
+    [
+      'logs its error only when it is ended',
+      "use('b'); process.on('SIGTERM', () => process.stdout.write('ERROR late', () => process.exit()))",
+      'Errors: at most 0',
+    ],
+    ['only reads after its writer has died', "use('b', 'get'); setTimeout(clearInterval, 500, use('b'))", 'Stays up'],
+    ['has all its writes refused', "use('b', 'get'); use('b', 'incrby', 'x')", 'Stays up'],
+    ['uses only a shard that is not hit', "use('a')", 'each shard that a fault hits'],
+  ])('fails an application that %s', async (_, work, expected) => {
+    const file = join(folder, 'blip.yaml')
+    writeFileSync(
+      file,
+      'title: Blip\napplication: { recovery: 2s }\nsteps: [{ do: pause, nodes: A }, { do: resume, nodes: A }]\n',
+    )
+    const script = `const cluster = new (require('ioredis').Cluster)([process.env.REDIS_URL])
+      const use = (key, name = 'incr', ...args) => setInterval(() => cluster[name](key, ...args).catch(() => undefined), 50)
+      ${work}`
+    const { code, missed } = await drill(file, '--error-text', 'ERROR', '--', process.execPath, '-e', script)
+    expect([code, missed.map(({ text }) => english(text))]).toEqual([1, [expect.stringContaining(expected)]])
+  })
+
+  it.each([
+    [['--junit', './lose-a-primary'], 2, 'would overwrite'],
     [['--health', 'http://127.0.0.1:1/'], 2, 'need a command'],
     [['--health', 'file:///x', '--', 'true'], 1, 'begins with http'],
     [['--', 'no-such-program'], 1, 'cannot run no-such-program'],
