@@ -264,7 +264,12 @@ export class ClusterConnections {
 
   async #admit(connection: NodeConnection): Promise<NodeConnection> {
     if (this.topology.kind !== 'cluster') {
-      await refuseDoubtful(connection, this)
+      await refuseDoubtful(connection, this).catch(async (error: unknown) => {
+        // A job need not wait for a proof if the server has other data anyway.
+        const isUnproven = error instanceof ConnectFailure && error.reason === 'unproven-server'
+        if (isUnproven && connection.isOpen && this.#identity?.hasServer) await this.#identity.admit(connection)
+        throw error
+      })
     } else if (this.#identity === undefined) {
       const there = this.topology.nodes.filter((node) => sameAddress(node, connection.address))
       if (there.length > 0 && there.every(({ trouble }) => trouble?.kind === 'wrong-node'))

@@ -65,6 +65,11 @@ export class DataIdentity {
     return this.#breach
   }
 
+  /** Whether a server without cluster mode has been admitted, with which others can be compared. */
+  get hasServer(): boolean {
+    return this.#holder !== undefined
+  }
+
   /** Never that of another cluster. */
   get topology(): Topology {
     this.#follow()
