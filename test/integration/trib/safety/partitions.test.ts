@@ -41,10 +41,11 @@ async function splitSentinels(oldPort: number, newPort: number | undefined): Pro
     newPort === undefined
       ? []
       : others.map(
-          (other) =>
+          (other, i) =>
             [
               other,
               [
+                `sentinel myid ${String(i + 1).repeat(40)}`,
                 `sentinel monitor main 127.0.0.1 ${newPort} 2`,
                 'sentinel config-epoch main 1',
                 `sentinel known-replica main 127.0.0.1 ${oldPort}`,
