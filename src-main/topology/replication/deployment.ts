@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { formatAddress, sameAddress, type NodeAddress } from '../../shared/address.ts'
 import type { NetworkPath } from '../../client/transport/network-path.ts'
 import { LatestAnswers } from '../latest-answers.ts'
@@ -13,6 +14,10 @@ import { ServerProofs } from './server-proofs.ts'
 import { askServer, type ServerReport } from './server-report.ts'
 import { walkServers } from './server-walk.ts'
 import { StrayPrimaries, StraySentinels } from './stray-primaries.ts'
+
+/** After a failover, sentinels read the other members again within about a second. */
+const EARLY_RETRIES = 6
+const EARLY_RETRY_MS = 300
 
 export type View = Pick<
   Sightings,
@@ -57,7 +62,8 @@ export class Deployment {
   }
 
   /** What the whole deployment looks like, starting from one server that has answered. */
-  async view({ address: asked, report: first, service }: AnsweredVisit): Promise<View> {
+  async view(answered: AnsweredVisit, retryCount = EARLY_RETRIES): Promise<View> {
+    const { address: asked, report: first, service } = answered
     const { pods } = this.#path
     // One that has come back with its first configuration names no other.
     const peers = (pods?.sentinelsBeside(asked) ?? []).map((address) => pods?.podAddressOf(address) ?? address)
@@ -74,6 +80,8 @@ export class Deployment {
     const ask = async (address: NodeAddress): Promise<ServerReport | undefined> =>
       sameAddress(address, asked) ? first : (await this.#reports.from(address)).report
     const visits = await walkServers(starts, ask)
+    if (retryCount > 0 && this.#helloProofs.isTooEarly(watched, visits, asked))
+      return sleep(EARLY_RETRY_MS).then(() => this.view(answered, retryCount - 1))
     await this.#helloProofs.check({ groups, watched }, visits, asked)
     const strayIds =
       pods === undefined

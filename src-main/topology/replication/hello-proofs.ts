@@ -18,6 +18,17 @@ export class HelloProofs {
     this.#connections = connections
   }
 
+  /** Whether a primary is yet to be checked, and a hello can't count because the sentinels have not read the other members either. */
+  isTooEarly(watched: SentinelRound['watched'], visits: ReadonlyMap<string, Visit>, asked: NodeAddress): boolean {
+    return watched.some((server) => {
+      const visit = visits.get(formatAddress(server.address))
+      if (server.primary !== undefined || server.hasUnlistedReplicas || visit?.report === undefined) return false
+      if (visit === visits.get(formatAddress(asked)) || this.#proofs.verdictOn(visit) !== undefined) return false
+      const { verdict, acceptsHello } = watchedEvidence(server, watched, visit.report)
+      return verdict === 'unproven' && !acceptsHello
+    })
+  }
+
   /** Waits only for a server's first check, so that one without proof does not slow down every round. */
   async check(
     { groups, watched }: SentinelRound,

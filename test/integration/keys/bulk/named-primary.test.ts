@@ -84,9 +84,6 @@ describe.skipIf(isKindMissing(KIND, 'the primary that sentinels name'))('the pri
     await until('the failover is over', async () =>
       String(await askSentinel(port, 'master', 'shop')).includes(`port,${replica.port},`),
     )
-    await until('it has read the former primary', async () =>
-      /runid,[0-9a-f]/.test(String(await askSentinel(port, 'replicas', 'shop'))),
-    )
     const said = await write(port, isAstray ? leading(replica.port, other.port) : [])
     const refusal = expect.stringMatching(/can’t be checked|leads to another server|nothing was written/)
     expect([said, await keyCounts(other), await keyCounts(replica)]).toEqual(
