@@ -3,6 +3,7 @@ import type { Launch } from '../drills/stage/launch.ts'
 import type { ServerGuard } from '../sandbox/hosts/server-guard.ts'
 import { withTimeout } from '../shared/timeout.ts'
 import type { CliIo } from './io.ts'
+import { openOutputPipe } from './output-pipe.ts'
 import { UserCommand } from './user-command.ts'
 
 /** A process that has left its group may keep the pipes open. */
@@ -16,17 +17,18 @@ export function launchOf(
   io: CliIo,
 ): Launch {
   return (environment) => {
-    const output = errorText === undefined ? 2 : 'pipe'
+    const pipes = errorText === undefined ? undefined : [openOutputPipe(), openOutputPipe()]
     const command = new UserCommand(words, {
       // Python holds back what it prints to a pipe, and SIGTERM would end it with that unsaid.
       env: { PYTHONUNBUFFERED: '1', ...io.env, ...environment },
       guard,
       usesTerminal: false,
-      stdio: ['ignore', output, output],
+      stdio: ['ignore', ...(pipes?.map((pipe) => pipe?.childFd ?? 'pipe') ?? [2, 2])],
     })
     let [lineCount, hasPrinted] = [0, false]
     let stopping: Promise<unknown> | undefined
-    const closed = command.outputs.map((input) => {
+    const outputs = [...command.outputs, ...(pipes ?? []).flatMap((pipe) => (pipe ? [pipe.read()] : []))]
+    const closed = outputs.map((input) => {
       input.on('data', (chunk: Buffer) => {
         hasPrinted = true
         io.stderr.write(chunk)

@@ -1,4 +1,4 @@
-import { readFileSync, statSync } from 'node:fs'
+import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { InvalidArgumentError, Option, type Command } from 'commander'
 import { CLIENT_HABITS, LOSS_FAULTS, type RunEngine } from '../drills/drill-data.ts'
@@ -58,8 +58,9 @@ function addRun(program: Command, run: (settings: () => Rehearsed, options: RunO
     .option('--junit <file>', 'also write the results as JUnit XML')
     .action((name: string, words: string[], options: RunOptions & { port?: number; health?: string }) => {
       const { port, health: healthUrl, errorText } = options
-      if (options.junit !== undefined && resolve(options.junit) === resolve(name))
+      if (options.junit !== undefined && isSameFile(options.junit, name))
         command.error('error: --junit would overwrite the drill')
+      if (options.junit !== undefined) clearEarlierResults(options.junit)
       if (errorText === '') command.error('error: --error-text needs a text')
       if (words.length === 0 && (healthUrl ?? errorText) !== undefined)
         command.error('error: --health and --error-text need a command after --')
@@ -69,6 +70,17 @@ function addRun(program: Command, run: (settings: () => Rehearsed, options: RunO
         command: words.length === 0 ? undefined : words,
       })
     })
+}
+
+/** So that they don't pass for those of a drill that is refused. Any other file stays until the drill begins: the arguments may be swapped. */
+function clearEarlierResults(path: string): void {
+  const isFile = statSync(path, { throwIfNoEntry: false })?.isFile() === true
+  if (isFile && /^(<\?xml[^>]*>\n)?<testsuites/.test(readFileSync(path, 'latin1'))) writeFileSync(path, '')
+}
+
+function isSameFile(path: string, otherPath: string): boolean {
+  const [one, other] = [path, otherPath].map((each) => statSync(each, { bigint: true, throwIfNoEntry: false }))
+  return one && other ? one.dev === other.dev && one.ino === other.ino : resolve(path) === resolve(otherPath)
 }
 
 function addExperiments(

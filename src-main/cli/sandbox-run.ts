@@ -6,7 +6,7 @@ import type { CliIo } from './io.ts'
 import { refusedStart, sandboxOf, type StartOptions } from './sandbox-options.ts'
 import { exitCodeOf, openGuard, UserCommand } from './user-command.ts'
 
-const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR2'] as const
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2'] as const
 /** A terminal sends these to the whole group. */
 const TYPED_SIGNALS: readonly NodeJS.Signals[] = ['SIGINT', 'SIGQUIT']
 

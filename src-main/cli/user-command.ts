@@ -33,7 +33,7 @@ export function openGuard(): ServerGuard {
 /** A command of the user's that runs beside a sandbox. No shell reads its words. */
 export class UserCommand {
   readonly ended: Promise<CommandEnd>
-  readonly #child: ChildProcess
+  readonly #child: ChildProcess | undefined
   readonly #guard: ServerGuard
   /** Negative for its process group, with everything that it has started. */
   readonly #target: number | undefined
@@ -45,30 +45,35 @@ export class UserCommand {
   ) {
     const hasGroup = !options.usesTerminal && process.platform !== 'win32'
     this.#guard = options.guard
-    this.#child = spawn(program!, words, { env: options.env, stdio: options.stdio, detached: hasGroup })
-    const { pid } = this.#child
-    this.#target = pid && (hasGroup ? -pid : pid)
+    let child: ChildProcess
+    try {
+      child = spawn(program!, words, {
+        env: { ...options.env, ...options.guard.starting() },
+        stdio: options.stdio,
+        detached: hasGroup,
+      })
+    } catch (error) {
+      this.ended = Promise.resolve(failedStart(program!, error as NodeJS.ErrnoException))
+      return
+    }
+    this.#child = child
+    this.#target = child.pid && (hasGroup ? -child.pid : child.pid)
     if (this.#target !== undefined) this.#guard.started(this.#target)
     this.ended = new Promise((resolve) => {
-      this.#child.once('exit', (code, signal) => resolve({ exitCode: code ?? exitCodeOf(signal!) }))
-      this.#child.once('error', (error: NodeJS.ErrnoException) =>
-        resolve({
-          exitCode: error.code === 'ENOENT' ? NOT_FOUND_CODE : NOT_EXECUTABLE_CODE,
-          failure: `cannot run ${safeLine(program!)}: ${systemText(error)}`,
-        }),
-      )
+      child.once('exit', (code, signal) => resolve({ exitCode: code ?? exitCodeOf(signal!) }))
+      child.once('error', (error) => resolve(failedStart(program!, error)))
     })
   }
 
   /** Those that are pipes. */
   get outputs(): Readable[] {
-    return [this.#child.stdout, this.#child.stderr].filter((stream) => stream !== null)
+    return [this.#child?.stdout, this.#child?.stderr].flatMap((stream) => (stream ? [stream] : []))
   }
 
   /** @param signal 0 only looks @returns whether any of its processes was there */
   signal(signal: NodeJS.Signals | 0): boolean {
     if (this.#target === undefined) return false
-    if (this.#target > 0) return this.#child.kill(signal)
+    if (this.#target > 0) return this.#child!.kill(signal)
     try {
       return process.kill(this.#target, signal)
     } catch (error) {
@@ -85,5 +90,13 @@ export class UserCommand {
     this.signal('SIGKILL')
     await this.ended
     if (this.#target !== undefined) this.#guard.ended(this.#target)
+  }
+}
+
+function failedStart(program: string, error: NodeJS.ErrnoException): CommandEnd {
+  if (program === '') return { exitCode: NOT_FOUND_CODE, failure: 'cannot run a command whose name is empty' }
+  return {
+    exitCode: error.code === 'ENOENT' ? NOT_FOUND_CODE : NOT_EXECUTABLE_CODE,
+    failure: `cannot run ${safeLine(program)}: ${systemText(error)}`,
   }
 }

@@ -22,13 +22,14 @@ const ALWAYS = [
 const OTHER_IN_VALKEY = /^(lazyfree-|replica-lazy-flush$|repl-backlog-size$)/
 /** Addresses, files, logins, logs and the start of syncs are the export's own. */
 const OWN = anyOf(
-  /^tls-(cluster|replication|auth-clients)$|port$|announce-(ip|hostname)$|^bind|^unixsocket/,
-  /(?<!dh-params-)file(name)?$|dir(name)?$|^syslog-|^repl-diskless-sync/,
+  /^tls-(cluster|replication|auth-clients)$|port$|announce-(ip|hostname|human-nodename)$|^bind|^unixsocket/,
+  /(?<!dh-params-)file(name)?$|dir(name)?$|^syslog-|-from-log$|^repl-diskless-sync/,
   /^(protected-mode|cluster-enabled|replicaof|daemonize|supervised|databases|always-show-logo|rdb-del-sync-files)$/,
 )
 /** These suit one node, machine or build, or would keep the export's scripts from failing over. */
 const LEFT = anyOf(
   /^io-threads|cpulist$|^oom-score|^enable-|^shutdown-on|^tls-dh-params-file$/,
+  /^(max-new-|locale-collate$|cluster-compatibility-sample-ratio$|replica-full-sync-buffer-limit$)/,
   /^(activedefrag|socket-mark-id|ignore-warnings|replica-priority|replica-announced|replica-serve-stale-data|cluster-replica-no-failover|cluster-preferred-endpoint-type)$/,
 )
 /** Lines that would defeat the export's guards. */

@@ -181,8 +181,9 @@ function programOf(info: ReadonlyMap<string, string>): Pick<Blueprint, 'server' 
   const server = info.has('valkey_version') ? 'valkey' : 'redis'
   const version = /^\d{1,3}\.\d{1,3}\.\d{1,3}/.exec(info.get(`${server}_version`) ?? '')?.[0] ?? DEFAULT_VERSION
   const isBefore = (other: string): boolean => version.localeCompare(other, 'en', { numeric: true }) < 0
-  // Built-in nodes state an early 7.2, whose image lacks security fixes.
-  const isEarlyPatch = server === 'redis' && !isBefore('7.2.0') && isBefore(DEFAULT_VERSION)
+  // The images of an early 7.2, and of the version that built-in nodes state, lack security fixes.
+  const isEarlyPatch =
+    info.get('server_name') === 'slotscope' || (server === 'redis' && !isBefore('7.2.0') && isBefore(DEFAULT_VERSION))
   return {
     server,
     version: isEarlyPatch || isBefore('6.2.0') ? DEFAULT_VERSION : version,

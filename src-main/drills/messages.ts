@@ -28,6 +28,8 @@ export const drillMessages = defineMessages('drill', {
   listsReadable: 'the lists can be read',
   replicaTakesOver: 'the replica takes over',
   clusterWhole: 'the cluster is whole again',
+  needsApplication:
+    'The drill has limits for an application, and none is tested. Give its command after --, or tick “Also test my application”.',
   badHealthUrl: 'A health URL begins with http:// or https://, and has no login.',
   endedBeforeFaults: (exitCode: number) => `the application ended with exit code ${exitCode} before the first fault`,
   neverReady: (minutes: number) =>
@@ -43,10 +45,15 @@ export const drillMessages = defineMessages('drill', {
   unusedAdvice: 'Let the application use keys of every shard all the time, or the drill shows nothing.',
   staysUp: 'Stays up, and uses its shards again at the end',
   endedEarly: (exitCode: number) => `ended with exit code ${exitCode}`,
-  notServedAgain: 'no command to one of them has succeeded since the last step',
+  notServedAgain:
+    'no command to one of them has succeeded since the last step, or no write where it has written before',
+  keepsFailing: (commands: string) => `${commands} worked before, and now fails each time`,
+  notSentAgain: (commands: string) => `it sent ${commands} all the time before, and no longer does`,
+  ignoresMoved: (slotCount: number) => `it does not follow MOVED (slots: ${slotCount})`,
+  stoppedAgain: 'it recovered, and then stopped using one of them',
   endedAdvice: 'Catch the client’s errors and go on, and keep the application running until it gets SIGTERM.',
   recoveryAdvice:
-    'Give the client several nodes to start from, a timeout for commands, and let it read the slot table again when a node is lost.',
+    'Give the client several nodes to start from, a timeout for commands, and let it read the slot table again when a node is lost. Let workers go on after an error, and send a script again after NOSCRIPT.',
   healthyAtEnd: 'Its health URL answers at the end',
   healthAdvice: 'The application has not recovered by its own account. See its log.',
   longestStall: 'Longest stall at one shard',
@@ -59,7 +66,7 @@ export const drillMessages = defineMessages('drill', {
   errorLines: (count: number) => `${count} in its log`,
   failedAdvice:
     'These include commands that the client then sent again. To count only those that reached your code, use --error-text.',
-  errorsAdvice: 'Let the client retry for as long as a failover takes.',
+  errorsAdvice: 'Let the client retry for as long as a failover takes, and send a script again after NOSCRIPT.',
   learnsTable: (limit: number) => `Learns the new slot table: at most ${limit} repeated redirects`,
   tableAdvice: 'The client follows MOVED but keeps its old slot table. Let it read the table again.',
   connectionsAtMost: (limit: number) => `Opens at most ${limit} connections a second`,

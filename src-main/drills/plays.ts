@@ -2,7 +2,7 @@ import { BAR_WORDS, barredFaultsOf } from '../sandbox/faults/barred.ts'
 import type { FaultKind } from '../sandbox/faults/fault-data.ts'
 import type { RunReport, RunSettings } from './drill-data.ts'
 import { isHealthUrl } from './application/health.ts'
-import { BadDrill, readDrill } from './drill/drill-file.ts'
+import { BadDrill, hasApplicationLimits, readDrill } from './drill/drill-file.ts'
 import { DrillPlay } from './drill/drill-play.ts'
 import { drillMessages } from './messages.ts'
 import { ReshardingPlay } from './resharding/resharding-play.ts'
@@ -26,6 +26,8 @@ export function playOf(settings: RunSettings): Play {
         const bar = barred[step.do as FaultKind]
         if (bar !== undefined) throw new BadDrill(drillMessages.inStep(index + 1, BAR_WORDS[bar]))
       }
+      if (settings.application === undefined && hasApplicationLimits(settings.yaml))
+        throw new BadDrill(drillMessages.needsApplication)
       const { healthUrl } = settings.application ?? {}
       if (healthUrl !== undefined && !isHealthUrl(healthUrl)) throw new BadDrill(drillMessages.badHealthUrl)
       return new DrillPlay(drill, settings)

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto'
+import { setMaxListeners } from 'node:events'
 import { isDeepStrictEqual } from 'node:util'
 import { HOST } from '../sandbox/host.ts'
 import { claimPort } from '../sandbox/port-claims.ts'
@@ -41,6 +42,8 @@ export class Rehearsal {
     this.#settings = settings
     this.#theatre = theatre
     this.#onChange = onChange
+    // Each writer and each wait of the run listens to it.
+    setMaxListeners(0, this.#cancel.signal)
     this.#play = playOf(settings)
     this.finished = this.#run(this.#play)
   }

@@ -30,6 +30,7 @@ const CLUSTER_DIRECTIVES = [
   'cluster-announce-port',
   'cluster-announce-bus-port',
   'cluster-announce-hostname',
+  'cluster-announce-human-nodename',
   'cluster-announce-tls-port',
   'port',
   'tls-port',
@@ -75,6 +76,8 @@ function clusterConfigOf(config: Config, busPort: number): ClusterConfig {
     announcePort: config.integer(`cluster-announce-${first}`),
     announceBusPort: config.integer('cluster-announce-bus-port'),
     announceHostname: config.get('cluster-announce-hostname'),
+    announceNodename: config.get('cluster-announce-human-nodename'),
+    spreadsForget: true,
   }
 }
 

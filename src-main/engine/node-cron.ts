@@ -12,6 +12,8 @@ export function runNodeCron(node: NodeServices): void {
   const nowMs = node.clock.nowMs()
   const expireLimit = node.debugSwitches.isActiveExpireOn ? EXPIRE_LIMIT : 0
   expireKeys(node, nowMs, expireLimit)
+  // Keys also go outside any command, and a reader of a stream's group must hear of that.
+  if (node.blockedClients.hasReadyKeys) node.blockedClients.serveReady()
   node.stats.sample(nowMs)
   node.persistence.tick()
   node.appendOnlyFile.tick()

@@ -150,13 +150,17 @@ export class NodeParts implements NodeServices {
     this.slowlog = new Slowlog(config)
     this.monitors = new Monitors(config)
     this.latency = new LatencyMonitor(config)
-    this.propagation = new Propagation((dbIndex, args, to) => this.handOn(dbIndex, args, to))
+    this.propagation = new Propagation(
+      (dbIndex, args, to) => this.handOn(dbIndex, args, to),
+      () => this.databases,
+    )
     this.databases = databasesOf(this, this.propagation, this.publishEvent)
     this.notifications = new KeyspaceNotifications(config, this.pubsub, this.databases)
     this.blockedClients = this.makeBlockedClients()
     this.snapshots = makeSnapshots(config, this.clock, this.soon)
     this.replication = replicationOf(this, {
       applyFromPrimary: (dbIndex, args) => this.applyFromPrimary(dbIndex, args),
+      whyUnknown: (args) => this.dispatcher.whyUnknown(args),
     })
     this.evictor = new Evictor(this, this.soon)
     this.persistence = rdbPersistenceOf(this)
@@ -244,12 +248,7 @@ export class NodeParts implements NodeServices {
   enterCluster(cluster: ClusterRuntime): void {
     this.cluster = cluster
     this.dispatcher = this.makeDispatcher(
-      new RedirectRules({
-        cluster,
-        commands: this.commands,
-        db: this.databases[0]!,
-        keysUnderWay: this.migrationTargets.keysUnderWay,
-      }),
+      new RedirectRules({ cluster, commands: this.commands, db: this.databases[0]! }),
     )
   }
 
@@ -280,7 +279,7 @@ export class NodeParts implements NodeServices {
       clock: this.clock,
       databases: this.databases,
       asCommand: (client, serve) => this.dispatcher.executeBlocked(client, serve),
-      countError: (message) => this.stats.countError(message),
+      retry: (client, args) => this.dispatcher.retryBlocked(client, args),
       soon: this.soon,
     })
   }

@@ -14,10 +14,11 @@ const OWN_REPLICA_LINE = / myself,slave[ ,]/
 interface StreamWires {
   /** Runs a command of the primary's stream. */
   applyFromPrimary(dbIndex: number, args: readonly Bytes[]): string | undefined
+  whyUnknown(args: readonly Bytes[]): string | undefined
 }
 
 /** The node's replication, connected to what it affects: clients, databases and the append-only file. */
-export function replicationOf(node: NodeServices, { applyFromPrimary }: StreamWires): Replication {
+export function replicationOf(node: NodeServices, { applyFromPrimary, whyUnknown }: StreamWires): Replication {
   const { clock, config, databases, disk, random, scripting, snapshots } = node
   return new Replication({
     clock,
@@ -27,6 +28,7 @@ export function replicationOf(node: NodeServices, { applyFromPrimary }: StreamWi
     disk,
     snapshots,
     applyFromPrimary,
+    whyUnknown,
     functions: scripting.functions,
     traffic: node.stats,
     saves: backgroundSavesOf(() => node.persistence, config),

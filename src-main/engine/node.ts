@@ -104,6 +104,7 @@ class Node implements EmbeddedNode, NodeLife {
     // Logged only once connections are possible, because whoever waits for this line connects next (redisAsciiArt, after initServer).
     parts.log('notice', `Listening on port ${this.port}, PID: ${process.pid}`)
     if (config.integer('tls-port') !== 0) parts.log('notice', `Port ${config.get('tls-port')} speaks TLS`)
+    parts.log('notice', 'Server initialized')
     this.options.onListening?.(this)
     if (!config.isSentinel) await this.loadDataset()
     await begin?.()
@@ -163,7 +164,9 @@ class Node implements EmbeddedNode, NodeLife {
 
   private async loadDataset(): Promise<void> {
     const { clientPause, startupLoad } = this.parts
-    const load = startupLoad.run({ isReplica: startsAsReplica(this.parts) })
+    const role = { isReplica: startsAsReplica(this.parts) }
+    this.parts.replication.recallFlaw(role)
+    const load = startupLoad.run(role)
     if (startupLoad.isRunning) clientPause.end('start')
     if (!(await load)) throw new StoppedWhileLoading()
   }

@@ -12,6 +12,8 @@ export interface CommandCounts {
 interface Sample {
   readonly atMs: number
   readonly commands: number
+  readonly turns: number
+  readonly commandMicroseconds: number
   readonly inputBytes: number
   readonly outputBytes: number
   readonly replicationInputBytes: number
@@ -25,6 +27,8 @@ export class NodeStats {
   connectionsReceived = 0
   connectionsRejected = 0
   commandsProcessed = 0
+  /** Turns of the event loop in which requests were served. */
+  turns = 0
   /** Bytes from and to clients. Replication traffic is counted separately. */
   netInputBytes = 0
   netOutputBytes = 0
@@ -34,10 +38,17 @@ export class NodeStats {
   /** Expired fields of hashes. */
   expiredFields = 0
   evictedKeys = 0
-  /** Large values that UNLINK left to the garbage collector. */
+  /** What Redis would free in the background: large values of UNLINK, and what a flush removes. Here it is left to the garbage collector. */
   lazilyFreedValues = 0
   /** Clients closed because of maxmemory-clients. */
   evictedClients = 0
+  /** Scripts of EVAL that made room for newer ones. */
+  evictedScripts = 0
+  /** Clients closed because of client-query-buffer-limit and client-output-buffer-limit. */
+  inputLimitDisconnections = 0
+  outputLimitDisconnections = 0
+  /** What the ACL has refused, by reason. */
+  denials = { auth: 0, command: 0, key: 0, channel: 0 }
   /** Reads from and writes to client connections. */
   readsProcessed = 0
   writesProcessed = 0
@@ -68,6 +79,8 @@ export class NodeStats {
     this.samples.push({
       atMs: nowMs,
       commands,
+      turns: this.turns,
+      commandMicroseconds: this.commandMicroseconds,
       inputBytes: this.totalInputBytes,
       outputBytes: this.totalOutputBytes,
       replicationInputBytes,
@@ -79,6 +92,12 @@ export class NodeStats {
   /** Commands per second, averaged over the last samples. */
   get opsPerSecond(): number {
     return Math.round(this.perSecond('commands'))
+  }
+
+  get commandMicroseconds(): number {
+    let sum = 0
+    for (const { microseconds } of this.commands.values()) sum += microseconds
+    return sum
   }
 
   get totalInputBytes(): number {
@@ -102,7 +121,8 @@ export class NodeStats {
     this.replicationOutputBytes += sizeBytes
   }
 
-  private perSecond(counter: 'commands' | TrafficCounter): number {
+  /** How fast a counter rises, averaged over the last samples. */
+  perSecond(counter: Exclude<keyof Sample, 'atMs'>): number {
     const first = this.samples[0]
     const last = this.samples.at(-1)
     if (!first || !last || last.atMs === first.atMs) return 0
@@ -138,6 +158,11 @@ export class NodeStats {
       evictedKeys: 0,
       lazilyFreedValues: 0,
       evictedClients: 0,
+      evictedScripts: 0,
+      turns: 0,
+      inputLimitDisconnections: 0,
+      outputLimitDisconnections: 0,
+      denials: { auth: 0, command: 0, key: 0, channel: 0 },
       keyspaceHits: 0,
       keyspaceMisses: 0,
       errorReplies: 0,

@@ -2,9 +2,9 @@ import manifest from '../../package.json' with { type: 'json' }
 
 /**
  * The Redis version that this node behaves as. HELLO, INFO and configuration errors show it, and clients and tools choose their features by it.
- * It is the newest version whose features are all there. Valkey 9, which has many later commands too, reports 7.2 for the same reason.
+ * The differential tests and the conformance suites run against that very version.
  */
-export const REDIS_VERSION = '7.2.5'
+export const REDIS_VERSION = '8.0.2'
 
 /** The newest server that our replicas can follow, a Valkey version. Sent to the primary (REPLCONF version). */
 export const FOLLOWED_VERSION = '9.1.0'

@@ -114,6 +114,11 @@ export class ClusterProxy {
     return this.#nodePorts?.all ?? []
   }
 
+  /** While recording: opens ports for nodes that the cluster doesn't list yet, as it doesn't list a new replica. */
+  async expect(nodes: readonly NodeAddress[]): Promise<void> {
+    await this.#nodePorts?.open(nodes.map((address) => this.#parts.map.node(address)))
+  }
+
   /** Closes all connections. The network path stays open: it belongs to the caller. */
   close(): void {
     clearInterval(this.#timer)

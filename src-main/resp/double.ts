@@ -1,42 +1,26 @@
-const SIGNIFICANT_DIGITS = 17
+import { grisuDigits } from './grisu.ts'
 
-/**
- * A double as Redis 7.0 prints it in replies: "inf", "-inf", "nan" or C's `%.17g` (addReplyDouble). So 0.1 becomes
- * 0.10000000000000001, and 3 stays 3.
- */
+/** Up to here, Redis prints a whole number with all its digits (double2ll: LLONG_MAX / 2). */
+const LARGEST_WHOLE = 2 ** 62
+
+/** A double as Redis prints it in replies (d2string): 19.99, 3, 1e+30, "inf", "-inf" or "nan". It reads back as the same double. */
 export function formatDouble(value: number): string {
-  if (Number.isInteger(value) && Math.abs(value) < 1e15) return Object.is(value, -0) ? '-0' : String(value)
+  if (Object.is(value, -0)) return '-0'
+  if (Number.isSafeInteger(value)) return String(value)
+  return Number.isInteger(value) && Math.abs(value) <= LARGEST_WHOLE ? String(BigInt(value)) : shortDouble(value)
+}
+
+/** A double with few digits, in plain or exponent form. Unlike {@link formatDouble}, it shortens large whole numbers, too (fpconv_dtoa). */
+export function shortDouble(value: number): string {
   if (Number.isNaN(value)) return 'nan'
-  if (!Number.isFinite(value)) return value > 0 ? 'inf' : '-inf'
-  const [mantissa, exponentText] = roundedHalfEven(value).split('e') as [string, string]
-  const exponent = Number(exponentText)
-  if (exponent < -4 || exponent >= SIGNIFICANT_DIGITS) return withoutTrailingZeros(mantissa) + exponentSuffix(exponent)
-  return withoutTrailingZeros(withPointAt(mantissa, exponent))
-}
-
-/** `toExponential` rounds a tie away from zero, C's printf rounds it to the even digit. 2 ** -25 is such a tie. */
-function roundedHalfEven(value: number): string {
-  const rounded = value.toExponential(SIGNIFICANT_DIGITS - 1)
-  const [digits, exponent] = value.toExponential(SIGNIFICANT_DIGITS + 20).split('e') as [string, string]
-  const tail = digits.slice(-21)
-  const isTie = tail === '5'.padEnd(21, '0')
-  const kept = digits.slice(0, -21)
-  return isTie && '02468'.includes(kept.at(-1)!) ? `${kept}e${exponent}` : rounded
-}
-
-/** Places the decimal point: `1.25` with exponent 1 becomes 12.5, with exponent -2 it becomes 0.0125. */
-function withPointAt(mantissa: string, exponent: number): string {
-  const sign = mantissa.startsWith('-') ? '-' : ''
-  const digits = mantissa.replace(/[-.]/g, '')
-  if (exponent < 0) return `${sign}0.${'0'.repeat(-exponent - 1)}${digits}`
-  return `${sign}${digits.slice(0, exponent + 1)}.${digits.slice(exponent + 1)}`
-}
-
-function withoutTrailingZeros(digits: string): string {
-  return digits.includes('.') ? digits.replace(/\.?0*$/, '') : digits
-}
-
-/** C writes an exponent with a sign and at least two digits: 1e+20, 1e-07. */
-function exponentSuffix(exponent: number): string {
-  return `e${exponent < 0 ? '-' : '+'}${String(Math.abs(exponent)).padStart(2, '0')}`
+  if (value < 0 || Object.is(value, -0)) return `-${shortDouble(-value)}`
+  if (value === 0) return '0'
+  if (value === Infinity) return 'inf'
+  const { digits, scale } = grisuDigits(value)
+  const exponent = scale + digits.length - 1
+  if (scale >= 0 && exponent < digits.length + 7) return digits + '0'.repeat(scale)
+  if (scale < 0 && (scale > -7 || Math.abs(exponent) < 4))
+    return exponent < 0 ? `0.${'0'.repeat(-exponent - 1)}${digits}` : `${digits.slice(0, scale)}.${digits.slice(scale)}`
+  const mantissa = digits.length === 1 ? digits : `${digits[0]!}.${digits.slice(1)}`
+  return `${mantissa}e${exponent < 0 ? '-' : '+'}${Math.abs(exponent)}`
 }

@@ -29,9 +29,13 @@ interface OpenAggregate {
 }
 
 const CRLF = Buffer.from('\r\n', 'latin1')
-const [PLUS, DOLLAR, ASTERISK, ZERO, CR, LF] = [43, 36, 42, 48, 13, 10]
+const [PLUS, MINUS, COLON, DOLLAR, ASTERISK, ZERO, CR, LF] = [43, 45, 58, 36, 42, 48, 13, 10]
 const RESP2_MARKERS: ReadonlySet<number> = new Set(Buffer.from('+-:$*'))
 const OK: RespValue = { type: 'simple', text: 'OK' }
+/** From -2, a TTL of a missing key. */
+const SMALL_INTEGERS = Array.from({ length: 1026 }, (_, at): RespValue => ({ type: 'integer', value: BigInt(at - 2) }))
+/** A number holds so many exactly. */
+const MAX_EXACT_DIGITS = 15
 const AGGREGATES = '*~>%|'
 
 /**
@@ -170,7 +174,7 @@ export class ReplyDecoder {
     return AGGREGATES.includes(marker) ? this.openAggregate(marker, line) : scalar(marker, line)
   }
 
-  /** Fast path for the most common replies in pipelines: OK, and bulks that have arrived completely. Returns undefined for all others. */
+  /** Fast path for the most common replies in pipelines: OK, and integers and bulks that have arrived completely. Returns undefined for all others. */
   private readCommon(): RespValue | undefined {
     const { buffer, at } = this
     const first = buffer[at]
@@ -181,6 +185,7 @@ export class ReplyDecoder {
       this.wanted = 1
       return OK
     }
+    if (first === COLON) return this.readShortInteger()
     if (first !== DOLLAR) return undefined
     let length = 0
     let lineEnd = at + 1
@@ -202,6 +207,23 @@ export class ReplyDecoder {
     this.at = end + 2
     this.wanted = 1
     return { type: 'bulk', bytes: buffer.latin1Slice(lineEnd + 2, end) }
+  }
+
+  private readShortInteger(): RespValue | undefined {
+    const { buffer, at } = this
+    const start = buffer[at + 1] === MINUS ? at + 2 : at + 1
+    let size = 0
+    let end = start
+    for (let digit = buffer[end]! - ZERO; digit >= 0 && digit <= 9; digit = buffer[++end]! - ZERO) {
+      if (end - start === MAX_EXACT_DIGITS) return undefined
+      size = size * 10 + digit
+    }
+    if (end === start || buffer[end] !== CR || buffer[end + 1] !== LF) return undefined
+    const value = start === at + 1 ? size : 0 - size
+    this.at = end + 2
+    this.wanted = 1
+    const isSmall = value >= -2 && value + 2 < SMALL_INTEGERS.length
+    return isSmall ? SMALL_INTEGERS[value + 2] : { type: 'integer', value: BigInt(value) }
   }
 
   /** Refuses a first byte that is not RESP at once, without waiting for the end of a line that may never come. */

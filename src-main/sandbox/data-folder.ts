@@ -197,7 +197,9 @@ function take(root: string, name: string): DataFolder {
   const path = join(root, folderName(name))
   const holder = lockFolder(path)
   if (holder !== undefined) throw new SandboxRefusal('NAME_TAKEN', sandboxMessages.alreadyRunning(name, holder))
-  return lockedFolder(name, path)
+  if (!isDamaged(path)) return lockedFolder(name, path)
+  unlockFolder(path)
+  throw new SandboxRefusal('NODE_FAILED', sandboxMessages.damagedDescription(join(path, DESCRIPTION_FILE)))
 }
 
 function lockedFolder(name: string, path: string): DataFolder {

@@ -1,4 +1,5 @@
 import { accessIn } from './access/access.ts'
+import { defaultPassword } from './access/users.ts'
 import { readTls, type SandboxTls, tlsFilesIn } from './access/tls-files.ts'
 import type { StandingFaults } from './faults/fault-data.ts'
 import { primaryNameOf } from './modes/modes.ts'
@@ -21,7 +22,7 @@ export interface SandboxFacts {
   readonly primaryName: string | undefined
   /** What clients need for TLS, as ioredis takes it; undefined without TLS. */
   readonly tls: SandboxTls | undefined
-  /** The password that it was given, now or when its kept data were made. */
+  /** The default user's password that it was given, now or when its kept data were made. */
   readonly password: string | undefined
   /** The current state of the nodes. */
   readonly nodes: readonly SandboxNode[]
@@ -32,7 +33,7 @@ export interface SandboxFacts {
 /** The facts of a sandbox that is ready. They follow its changes. */
 export function factsOf(sandbox: Sandbox): SandboxFacts {
   const { name, mode } = sandbox.snapshot
-  const { tls, password } = accessIn(sandbox.folder!)
+  const { tls, users, password = defaultPassword(users?.lines ?? []) } = accessIn(sandbox.folder!)
   const addressesOf = (isSentinel: boolean): Address[] =>
     sandbox.snapshot.nodes
       .filter(({ role, membership }) => membership === 'member' && (role === 'sentinel') === isSentinel)

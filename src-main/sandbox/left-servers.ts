@@ -8,6 +8,7 @@ import type { NodeConnection } from '../client/node-connection.ts'
 import { connectTo } from './connect.ts'
 import { leftNodeFolders, type LeftNodeFolder } from './data-folder.ts'
 import { holderOf } from './folder-lock.ts'
+import { endUnansweringServer } from './unanswering-server.ts'
 import { placeIn } from './places.ts'
 
 const ANSWER_TIMEOUT_MS = 2000
@@ -20,7 +21,12 @@ const SAVING_TIMEOUT_MS = 30_000
  * now.
  */
 export async function endLeftServers(root?: string, liveControls?: readonly string[]): Promise<void> {
-  await Promise.all(leftNodeFolders(root, liveControls).map(endLeftServer))
+  await Promise.all(
+    leftNodeFolders(root, liveControls).map(async (folder) => {
+      await endLeftServer(folder)
+      await endUnansweringServer(folder)
+    }),
+  )
 }
 
 async function endLeftServer({ path, host, port, isKept }: LeftNodeFolder): Promise<void> {

@@ -2,6 +2,8 @@ import { defineMessages } from '../shared/message.ts'
 import { plural } from '../shared/plural.ts'
 
 export const sandboxMessages = defineMessages('sandbox', {
+  damagedDescription: (path: string) =>
+    `${path} is damaged, and the data beside it may have been kept on purpose. Delete that folder, or choose another name.`,
   unreadable: (path: string) => `${path} can't be read`,
   keptWithOtherAccess: (name: string, difference: string) =>
     `"${name}" has kept data of nodes ${difference}; leave that option out, or take another name`,

@@ -7,7 +7,7 @@ import { SANDBOX_MODES, type SandboxModeName } from './modes/modes.ts'
 import { SandboxRefusal } from './refusal.ts'
 import type { SandboxSnapshot, SandboxStepProgress } from './snapshot.ts'
 
-/** Whose commands for atomic slot migration embedded nodes offer: Valkey 9's, Redis 8.4's, both, or none, like Redis 7.2. */
+/** Whose commands for atomic slot migration embedded nodes offer: Valkey 9's, Redis 8.4's, both, or none, like Redis 8.0. */
 export const ATOMIC_DIALECTS = ['none', 'valkey', 'redis', 'both'] as const
 export type AtomicDialects = (typeof ATOMIC_DIALECTS)[number]
 

@@ -3,6 +3,7 @@ import { ClusterProxy } from '../../proxy/proxy.ts'
 import { environmentOf } from '../../sandbox/environment.ts'
 import { HOST } from '../../sandbox/host.ts'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
+import type { Message } from '../../shared/message.ts'
 import type { ApplicationCheck, ApplicationReport, ApplicationSettings } from '../drill-data.ts'
 import type { Drill } from '../drill/drill-schema.ts'
 import { drillMessages } from '../messages.ts'
@@ -35,6 +36,7 @@ export class Application {
   #promotions: Promotions | undefined
   #exitCode: number | undefined
   #isAwaited = true
+  #hasMissedFault = false
 
   constructor(stage: Stage, cast: readonly CastShard[], settings: ApplicationSettings, limits: Drill['application']) {
     this.#stage = stage
@@ -78,25 +80,29 @@ export class Application {
     this.#promotions = new Promotions(this.#stage, this.#cast, this.#traffic)
   }
 
+  /** Waits until it has used the shards that the next step hits. Otherwise it would pass without having met the fault. */
+  async beforeStep(hitPorts: readonly number[]): Promise<void> {
+    const hit = this.#cast.filter(({ primary }) => hitPorts.includes(primary))
+    const usesAll = (): boolean => hit.every((shard) => this.#traffic.shards.has(shard))
+    this.#hasMissedFault ||= !usesAll() && !(await this.#within(performance.now(), usesAll))
+    this.#traffic.commands.stepBegins(performance.now())
+  }
+
   /** Waits for it after a step. The next one might bring the old primary back, whose redirects would hide that it can't find the new one. */
   async followPromotions(): Promise<void> {
     for (const finding of await Promise.all((await this.#promotions!.take()).map((each) => this.#follow(each))))
       this.#note(finding)
   }
 
-  /** Ends it, and gives the verdict. @param hitPorts the nodes at which the steps were done */
-  async finish(hitPorts: readonly number[]): Promise<void> {
+  /** Ends it, and gives the verdict. */
+  async finish(): Promise<void> {
     await this.followPromotions()
     await this.#promotions!.stop()
-    const isServed = await this.#untilServedAgain()
-    if (!this.hasEnded) await this.#stage.sleep(COOL_DOWN_MS)
+    const lack = await this.#untilRecovered()
     const { healthUrl } = this.#settings
     if (healthUrl !== undefined) this.#note(await this.#healthFinding(healthUrl))
     const [exitCode, nowMs] = [this.#exitCode, performance.now()]
-    const unusedCount = this.#cast.filter(
-      (shard) => !this.#traffic.shards.has(shard) && hitPorts.includes(shard.primary),
-    ).length
-    if (unusedCount > 0)
+    if (this.#hasMissedFault)
       this.#note({
         isMet: false,
         text: drillMessages.usesHitShards,
@@ -104,18 +110,14 @@ export class Application {
         advice: drillMessages.unusedAdvice,
       })
     const stallMs = this.#traffic.longestStallMs(nowMs)
+    this.#traffic.isEnding = true
     // It may write its log only now.
     await this.#launched?.stop()
     const figures = findingsOnTraffic(this.#traffic, this.#limits, stallMs, this.#launched)
     this.#note({
-      isMet: isServed && exitCode === undefined,
+      isMet: lack === undefined && exitCode === undefined,
       text: drillMessages.staysUp,
-      result:
-        exitCode !== undefined
-          ? drillMessages.endedEarly(exitCode)
-          : isServed
-            ? drillMessages.yes
-            : drillMessages.notServedAgain,
+      result: exitCode === undefined ? (lack ?? drillMessages.yes) : drillMessages.endedEarly(exitCode),
       advice: exitCode !== undefined ? drillMessages.endedAdvice : drillMessages.recoveryAdvice,
       code: exitCode !== undefined ? undefined : 'recovery',
     })
@@ -139,6 +141,7 @@ export class Application {
       observer: this.#traffic,
     }))
     const ports = [...this.#cast.map(({ primary }) => primary), ...this.#cast.flatMap(({ replicas }) => replicas)]
+    await proxy.expect(ports.map((each) => ({ host: HOST, port: each })))
     const nodePorts = ports.flatMap((each) => proxy.nodePorts.find(({ node }) => node.port === each)?.port ?? [])
     this.#addresses = [...(port === 0 ? [] : [port]), ...nodePorts].map((each) => ({ host: HOST, port: each }))
   }
@@ -149,8 +152,8 @@ export class Application {
   }
 
   /** Until it holds, the application has ended, or the time for a recovery has passed. */
-  async #within(sinceMs: number, holds: () => boolean): Promise<boolean> {
-    await this.#stage.until(() => this.hasEnded || holds(), sinceMs + this.#limits.recovery - performance.now())
+  async #within(sinceMs: number, holds: () => boolean, limitMs = this.#limits.recovery): Promise<boolean> {
+    await this.#stage.until(() => this.hasEnded || holds(), sinceMs + limitMs - performance.now())
     return holds()
   }
 
@@ -174,6 +177,36 @@ export class Application {
       advice: this.hasEnded ? drillMessages.endedAdvice : drillMessages.recoveryAdvice,
       code: this.hasEnded ? undefined : 'recovery',
     }
+  }
+
+  /** Looks again after a while, since it may end or hang soon after its first answers. @returns what is still wrong */
+  async #untilRecovered(): Promise<Message | undefined> {
+    if (!(await this.#untilServedAgain())) return drillMessages.notServedAgain
+    const servedAtMs = performance.now()
+    this.#traffic.forgetRedirects()
+    if (!this.hasEnded) await this.#stage.sleep(COOL_DOWN_MS)
+    await this.#whileRedirected()
+    const { commands } = this.#traffic
+    const missing = (): string[] => commands.missingSince(servedAtMs)
+    const unfollowed = (): number => this.#traffic.unfollowedCount(performance.now())
+    await this.#within(servedAtMs, () => !commands.hasOpenFailure && missing().length + unfollowed() === 0)
+    await this.#within(servedAtMs, () => missing().length === 0, commands.returnTimeoutMs)
+    const failing = commands.failingSince(servedAtMs)
+    if (failing.length > 0) return drillMessages.keepsFailing(failing.join(', '))
+    if (unfollowed() > 0) return drillMessages.ignoresMoved(unfollowed())
+    if (missing().length > 0) return drillMessages.notSentAgain(missing().join(', '))
+    return (await this.#untilServedAgain()) ? undefined : drillMessages.stoppedAgain
+  }
+
+  /** An application that sends little takes longer to pass the limit. */
+  async #whileRedirected(): Promise<void> {
+    const traffic = this.#traffic
+    await this.#within(
+      performance.now(),
+      () =>
+        traffic.staleRedirects > this.#limits.staleRedirects ||
+        performance.now() - traffic.lastStaleAtMs > COOL_DOWN_MS,
+    )
   }
 
   async #untilServedAgain(): Promise<boolean> {

@@ -39,6 +39,11 @@ export function readDrill(yaml: string): Drill {
   return refuse(offsetOf(document, path), reasonOf(issue, path))
 }
 
+/** Whether a valid drill sets limits for an application. */
+export function hasApplicationLimits(yaml: string): boolean {
+  return parseDocument(tidied(yaml)).has('application')
+}
+
 /** Without what editors and web pages add: a byte-order mark, lone CRs, no-break spaces, a Markdown fence. Each line keeps its number. */
 function tidied(yaml: string): string {
   return yaml

@@ -19,6 +19,7 @@ import { noticeOf } from './noticing.ts'
 const WRITE_PAUSE_MS = 20
 /** So that there are writes to lose at the first step. */
 const LEAD_MS = 500
+const ELECTION_MS = 1500
 /** Until `finish-reshard`, a reshard is slowed down to about this time. So it is still going on when the user has found the next step. */
 const RESHARD_S = 300
 /** The writers go on while a drill waits, and their lists would fill the memory of a machine that is left alone. */
@@ -106,13 +107,19 @@ export class DrillPlay implements Play {
       await writers.start()
       await stage.sleep(LEAD_MS)
       this.#steps = steps
+      let lastFaultAtMs = -Infinity
       for (const step of steps) {
+        await application?.beforeStep(hitPorts(step.action))
         if (application?.hasEnded) break
         await this.#take(step, examiner)
+        if (step.action !== undefined && isFault(step.action)) lastFaultAtMs = performance.now()
         await application?.followPromotions()
       }
       await this.#move?.finish()
-      await application?.finish(steps.flatMap(({ action }) => (action && isFault(action) ? (action.ports ?? []) : [])))
+      // A primary that is cut off serves its clients until the node timeout, and one that is down has no successor until then.
+      const dueInMs = lastFaultAtMs + 2 * this.#drill.cluster.nodeTimeout + ELECTION_MS - performance.now()
+      if (application?.hasEnded === false && hasStandingFault(stage) && dueInMs > 0) await stage.sleep(dueInMs)
+      await application?.finish()
     } finally {
       for (const stopwatch of this.#stopwatches) stopwatch.stop()
       await application?.close()
@@ -207,4 +214,16 @@ export class DrillPlay implements Play {
         this.#move = undefined
     }
   }
+}
+
+function hasStandingFault(stage: Stage): boolean {
+  return (
+    stage.sandbox.snapshot.faults.links.length > 0 || stage.ports.some((port) => stage.statusOf(port) !== 'running')
+  )
+}
+
+/** The nodes whose clients notice this action. */
+function hitPorts(action: Step['action']): readonly number[] {
+  if (action?.kind === 'reshard') return [action.from]
+  return action !== undefined && isFault(action) ? (action.ports ?? []) : []
 }

@@ -28,6 +28,7 @@ export class AclLog {
   private nextId = 0
 
   add(event: AclEvent, nowMs: number, maxLength: number): void {
+    if (maxLength === 0) return this.reset()
     const alike = this.entries
       .slice(0, MAX_COMPARED)
       .find((entry) => isAlike(entry, event) && Math.abs(nowMs - entry.updatedAtMs) <= GROUPED_FOR_MS)

@@ -62,19 +62,25 @@ export class Acl {
 
   /**
    * Replaces all users (ACL LOAD). If the new ones don't include the default user, it is reset to that of an unconfigured node.
-   * @returns the previous users except the default one: whoever is logged in as one of them must log in again.
+   * A user that stays remains the same object, so whoever is logged in has the new rights. `beforeChange` is told first.
+   * @returns the users that are gone
    */
-  replaceAll(users: readonly User[]): readonly User[] {
-    const before = this.all.filter((user) => user !== this.defaultUser)
-    this.users = new Map(users.map((user) => [user.name, user]))
-    this.defaultUser.copyFrom(this.users.get(DEFAULT_USER) ?? this.newDefaultUser())
-    this.users.set(DEFAULT_USER, this.defaultUser)
-    return before
+  replaceAll(users: readonly User[], beforeChange?: (before: User, after: User) => void): readonly User[] {
+    const before = this.users
+    this.users = new Map([this.newDefaultUser(), ...users].map((user) => [user.name, user]))
+    for (const [name, user] of this.users) {
+      const known = before.get(name)
+      if (known === undefined) continue
+      beforeChange?.(known, user)
+      known.copyFrom(user)
+      this.users.set(name, known)
+    }
+    return [...before.values()].filter(({ name }) => !this.users.has(name))
   }
 
   /** The lines that recreate all users, for CONFIG REWRITE and ACL SAVE. */
   lines(): readonly Bytes[] {
-    return this.all.map((user) => userLine(user, this.commands))
+    return this.all.map((user) => userLine(user))
   }
 
   private newDefaultUser(): User {

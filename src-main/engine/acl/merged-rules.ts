@@ -9,7 +9,7 @@ export function mergeSelectorWords(words: readonly Bytes[]): MergedRules {
   let opening: Bytes | undefined
   let inside = ''
   for (const word of words) {
-    if (word.startsWith('(') && !word.endsWith(')')) {
+    if (opening === undefined && word.startsWith('(') && !word.endsWith(')')) {
       opening = inside = word
       continue
     }

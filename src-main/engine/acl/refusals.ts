@@ -1,3 +1,4 @@
+import type { NodeStats } from '../stats.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { Client } from '../client/client.ts'
 import { clientInfoLine } from '../client/client-info.ts'
@@ -13,6 +14,14 @@ export interface RefusingNode {
   readonly acl: Acl
   readonly clock: Clock
   readonly config: Config
+  readonly stats: NodeStats
+}
+
+/** A denial with the names that its error shows. */
+export interface NamedDenial extends Denial {
+  readonly userName: Bytes
+  /** The command, key or channel. */
+  readonly object: Bytes
 }
 
 /**
@@ -26,12 +35,13 @@ export function loggedDenial(
   args: readonly Bytes[],
   context: AclEvent['context'],
   asking: Client = client,
-): Denial | undefined {
+): NamedDenial | undefined {
   const denial = denialOf(client.user, spec, args)
   if (denial === undefined) return undefined
   const object = denial.reason === 'command' ? node.acl.commands.fullName(spec) : args[denial.at]!
-  logEvent(node, asking, { reason: denial.reason, context, object, userName: client.user!.name })
-  return denial
+  const userName = client.user!.name
+  logEvent(node, asking, { reason: denial.reason, context, object, userName })
+  return { ...denial, userName, object }
 }
 
 /** Logs a failed login. */
@@ -45,6 +55,7 @@ export function logFailedLogin(node: RefusingNode, client: Client, userName: Byt
 }
 
 function logEvent(node: RefusingNode, client: Client, event: Omit<AclEvent, 'clientInfo'>): void {
+  node.stats.denials[event.reason]++
   node.acl.log.add(
     { ...event, clientInfo: clientInfoLine(client, node) },
     node.clock.nowMs(),
@@ -52,16 +63,20 @@ function logEvent(node: RefusingNode, client: Client, event: Omit<AclEvent, 'cli
   )
 }
 
+/** What a user may not do, with the name of the command, key or channel (getAclErrorMessage). */
+export function denialText({ reason, userName, object }: NamedDenial): Bytes {
+  const action = reason === 'command' ? 'run' : 'access'
+  return `User ${userName} has no permissions to ${action} the '${object}' ${reason}`
+}
+
+/** Errors name no key or channel. */
+function shortDenialText(denial: NamedDenial): Bytes {
+  return denial.reason === 'command' ? denialText(denial) : `No permissions to access a ${denial.reason}`
+}
+
 /** The error for a client's own request (processCommand). */
-export function refusalText({ reason }: Denial, fullName: string): Bytes {
-  switch (reason) {
-    case 'command':
-      return `NOPERM this user has no permissions to run the '${fullName}' command`
-    case 'key':
-      return 'NOPERM this user has no permissions to access one of the keys used as arguments'
-    case 'channel':
-      return 'NOPERM this user has no permissions to access one of the channels used as arguments'
-  }
+export function refusalText(denial: NamedDenial): Bytes {
+  return `NOPERM ${shortDenialText(denial)}`
 }
 
 const LOST = {
@@ -78,13 +93,7 @@ export function lostRightText({ reason }: Denial): Bytes {
   )
 }
 
-const IN_SCRIPT = {
-  command: "can't run this command or subcommand",
-  key: "can't access at least one of the keys mentioned in the command arguments",
-  channel: "can't publish to the channel mentioned in the command",
-} as const
-
 /** The error for a script's command (scriptVerifyACL). */
-export function scriptRefusalText({ reason }: Denial): Bytes {
-  return `The user executing the script ${IN_SCRIPT[reason]}`
+export function scriptRefusalText(denial: NamedDenial): Bytes {
+  return `ACL failure in script: ${shortDenialText(denial)}`
 }

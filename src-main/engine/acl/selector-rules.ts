@@ -24,7 +24,8 @@ export function applySelectorRule(selector: Selector, rule: Bytes, commands: Com
       return addChannels(selector, rule.slice(1))
     case '+':
     case '-':
-      return changeCommands(selector, rule, commands)
+      changeCommands(selector, rule, commands)
+      return selector.noteCommandRule(rule)
     default:
       throw new AclRuleError('syntax')
   }
@@ -62,9 +63,9 @@ function addKeys(selector: Selector, rule: Bytes): void {
   const tilde = rule.indexOf('~')
   const access =
     rule[0] === '~' ? READ_KEYS | WRITE_KEYS : ACCESS.get(asciiLower(rule.slice(1, tilde === -1 ? undefined : tilde)))
-  // A pattern that allows neither reading nor writing is refused. (Redis 7.0 accepts "%~a" and then panics when it describes the user.)
-  if (!access || tilde === -1 || hasSpaces(rule.slice(tilde + 1))) throw new AclRuleError('syntax')
-  selector.addKeyPattern(rule.slice(tilde + 1), access)
+  const pattern = tilde === -1 ? '' : rule.slice(tilde + 1)
+  if (!access || hasSpaces(pattern)) throw new AclRuleError('syntax')
+  selector.addKeyPattern(pattern, access)
 }
 
 function addChannels(selector: Selector, pattern: Bytes): void {
@@ -94,7 +95,8 @@ function allowPart(selector: Selector, name: Bytes, part: Bytes, commands: Comma
   const spec = commands.find(name)
   if (spec === undefined) throw new AclRuleError('unknown-command')
   if (commands.isSubcommand(spec)) throw new AclRuleError('subcommand-argument')
-  if (part === '') throw new AclRuleError('syntax')
+  // A blank would turn the rule into two when it is written down.
+  if (part === '' || hasSpaces(part)) throw new AclRuleError('syntax')
   if (spec.subcommands === undefined) return selector.allowFirstArgument(spec, part)
   const sub = commands.find(`${name}|${part}`)
   if (sub === undefined) throw new AclRuleError('unknown-command')

@@ -30,6 +30,8 @@ export class Selector {
   allCommands = false
   /** `+@all` came after the last `-@all`, so commands of later versions are allowed too. Decides how the rules are written down. */
   allowsFutureCommands = false
+  /** The rules about commands since the last `+@all` or `-@all`, in lower case, without those that a later one has replaced. */
+  commandRules: readonly Bytes[] = []
   readonly allowed = new Set<AnyCommand>()
   /** For commands that are not allowed in general: the first arguments with which they are (`+select|0`). */
   readonly firstArguments = new Map<AnyCommand, readonly Bytes[]>()
@@ -52,6 +54,7 @@ export class Selector {
       allKeys: this.allKeys,
       allCommands: this.allCommands,
       allowsFutureCommands: this.allowsFutureCommands,
+      commandRules: this.commandRules,
       keyPatterns: this.keyPatterns,
       channelPatterns: this.channelPatterns,
     })
@@ -64,6 +67,7 @@ export class Selector {
     for (const spec of commands) this.allowed.add(spec)
     this.allCommands = true
     this.allowsFutureCommands = true
+    this.commandRules = []
     this.firstArguments.clear()
   }
 
@@ -71,6 +75,7 @@ export class Selector {
     this.allowed.clear()
     this.allCommands = false
     this.allowsFutureCommands = false
+    this.commandRules = []
     this.firstArguments.clear()
   }
 
@@ -82,6 +87,13 @@ export class Selector {
       else this.allowed.delete(each)
     }
     if (!isAllowed) this.allCommands = false
+  }
+
+  /** Notes a rule that was applied. It replaces earlier ones about the same command or category, and about its subcommands (ACLUpdateCommandRules). */
+  noteCommandRule(rule: Bytes): void {
+    const name = asciiLower(rule.slice(1))
+    const kept = this.commandRules.filter((known) => known.slice(1) !== name && !known.startsWith(`${name}|`, 1))
+    this.commandRules = [...kept, asciiLower(rule)]
   }
 
   allowFirstArgument(spec: AnyCommand, word: Bytes): void {

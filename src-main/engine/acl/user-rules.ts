@@ -57,7 +57,7 @@ function setNeedsNoPassword(user: User, needsNone: boolean): void {
   user.passwordHashes.clear()
 }
 
-/** Resets a user to a new one's state, but with payload checks on. */
+/** Resets a user to a new one's state. */
 function reset(user: User, { allChannelsByDefault }: RuleContext): void {
   setNeedsNoPassword(user, false)
   user.isEnabled = false

@@ -2,8 +2,8 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { matchesAny } from './password-hash.ts'
 import { Selector } from './selector.ts'
 
-/** Whether to check payloads that this user RESTOREs: always, never, or as configured (undefined). */
-export type PayloadChecking = 'sanitize' | 'skip' | undefined
+/** Whether to check payloads that this user RESTOREs. Only shown: this node checks them all. */
+export type PayloadChecking = 'sanitize' | 'skip'
 
 /** Someone who can log in, with passwords and permissions. */
 export class User {
@@ -11,7 +11,7 @@ export class User {
   isEnabled = false
   /** Any password is accepted. */
   needsNoPassword = false
-  payloadChecking: PayloadChecking = undefined
+  payloadChecking: PayloadChecking = 'sanitize'
   /** SHA-256 of each password. */
   readonly passwordHashes = new Set<string>()
   /** The root selector comes first. */

@@ -2,26 +2,23 @@ import type { Bytes } from '../../shared/bytes.ts'
 import type { Client } from '../client/client.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import type { Keyspace } from '../keyspace/keyspace.ts'
-import type { Cancel, Clock } from '../ports/clock.ts'
+import type { Value } from '../keyspace/value.ts'
+import { type Cancel, type Clock, LONGEST_TIMER_MS } from '../ports/clock.ts'
 import { ReplyError } from '../reply-error.ts'
 import { type BlockingWait, awaitedTypeOf } from './blocking-wait.ts'
 import { ReadyKeys } from './ready-keys.ts'
 import { WaitingLines } from './waiting-lines.ts'
 
-/** The longest delay a timer accepts, in milliseconds. */
-const LONGEST_TIMER_MS = 0x7fffffff
-
 /** What blocked clients are told when their node becomes a replica. Then their connections are closed. */
-export const ROLE_CHANGED =
-  'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)'
+const ROLE_CHANGED = 'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)'
 
 export interface BlockedClientsDeps {
   readonly clock: Clock
   readonly databases: readonly Keyspace[]
   /** Runs `serve` as a separate command of this client: its changes go to replicas, and an error it throws becomes the reply. */
   asCommand(client: Client, serve: () => void): void
-  /** Counts an error that was given as a reply. */
-  countError(message: Bytes): void
+  /** Runs the client's blocking command again. */
+  retry(client: Client, args: readonly Bytes[]): void
   /** Runs a function after pending input and output were handled (setImmediate). */
   soon(run: () => void): void
 }
@@ -31,11 +28,13 @@ interface BlockedClient {
   readonly dbIndex: number
   readonly wait: BlockingWait
   readonly resume: () => void
+  /** On the monotonic clock. */
+  readonly endsAtMs: number
   cancelTimer: Cancel | undefined
 }
 
 /**
- * The clients that wait in a blocking command for a key to get an element. They are served in order of arrival, after the whole
+ * The clients that wait in a blocking command. Those that wait for a key to get an element are served in order of arrival, after the whole
  * command or transaction that made the key ready (blocked.c, handleClientsBlockedOnKeys).
  */
 export class BlockedClients {
@@ -46,6 +45,8 @@ export class BlockedClients {
   /** Clients that were served or refused, and whose next requests are about to be read. */
   private leaving: BlockedClient[] = []
   private isServing = false
+  /** The client whose command runs again. If it blocks again, its timeout goes on. */
+  private retried: BlockedClient | undefined
 
   constructor(deps: BlockedClientsDeps) {
     this.deps = deps
@@ -66,6 +67,12 @@ export class BlockedClients {
     return [...this.blocked.values()].filter(({ wait }) => wait.timeoutMs > 0).length
   }
 
+  /** How many different keys clients wait for, of the waits that `counts` accepts. */
+  keyCount(counts: (wait: BlockingWait) => boolean): number {
+    const entries = [...this.blocked.values()].filter(({ wait }) => counts(wait))
+    return new Set(entries.flatMap(({ dbIndex, wait }) => wait.keys.map((key) => `${dbIndex} ${key}`))).size
+  }
+
   /** True if a client waits for a key that got a value. `serveReady` must then be called after the current command. */
   get hasReadyKeys(): boolean {
     return !this.ready.isEmpty
@@ -77,13 +84,14 @@ export class BlockedClients {
       client,
       dbIndex: client.dbIndex,
       wait,
-      resume: client.suspend(),
+      resume: this.retried?.resume ?? client.suspend(),
+      endsAtMs: this.retried?.endsAtMs ?? this.deps.clock.monotonicMs() + wait.timeoutMs,
       cancelTimer: undefined,
     }
     this.blocked.set(client, entry)
     this.lines.join(entry, entry.dbIndex, wait.keys)
     client.unblock = (how) => this.endWait(entry, how)
-    if (wait.timeoutMs > 0) this.startTimer(entry, this.deps.clock.monotonicMs() + wait.timeoutMs)
+    if (wait.timeoutMs > 0) this.startTimer(entry)
   }
 
   /**
@@ -95,7 +103,7 @@ export class BlockedClients {
     if (line === undefined) return
     // An expired key still counts: its DEL must come after the command that touched it.
     const value = this.deps.databases[dbIndex]!.slots.get(keySlot(key), key)
-    if (awaitedTypeOf(value) !== undefined || [...line].some(({ wait }) => wait.refusalWhenGone !== undefined))
+    if (awaitedTypeOf(value) !== undefined || [...line].some(({ wait }) => wait.endsWhenGone === true))
       this.ready.add(dbIndex, key)
   }
 
@@ -115,7 +123,8 @@ export class BlockedClients {
   /** Refuses all clients for which `refusalOf` returns an error: their slot is now served elsewhere (clusterRedirectBlockedClientIfNeeded). */
   refuseWhere(refusalOf: (client: Client, firstKey: Bytes) => Bytes | undefined): void {
     for (const entry of [...this.blocked.values()]) {
-      const refusal = refusalOf(entry.client, entry.wait.keys[0]!)
+      const [firstKey] = entry.wait.keys
+      const refusal = firstKey === undefined ? undefined : refusalOf(entry.client, firstKey)
       if (refusal !== undefined) this.refuse(entry, refusal)
     }
   }
@@ -140,55 +149,50 @@ export class BlockedClients {
   }
 
   private serveLine(dbIndex: number, key: Bytes): void {
-    for (const entry of this.lines.of(dbIndex, key) ?? []) {
-      const type = awaitedTypeOf(this.deps.databases[dbIndex]!.peek(key))
-      const { wait } = entry
-      if (type !== wait.type) this.refuseWhenGone(entry)
-      else if (wait.canServe?.(key) !== false) this.serve(entry, key)
+    // A copy, because a client that blocks again joins the line at its end.
+    for (const entry of [...(this.lines.of(dbIndex, key) ?? [])]) {
+      if (this.blocked.get(entry.client) !== entry) continue
+      const type = awaitedTypeOf(this.liveValue(dbIndex, key))
+      if (type === entry.wait.type || entry.wait.endsWhenGone === true) this.retry(entry)
     }
   }
 
-  /** The client waits for a consumer group that was deleted with its stream, so it would wait forever (unblockDeletedStreamReadgroupClients). */
-  private refuseWhenGone(entry: BlockedClient): void {
+  /** An expired key counts as missing, but is not removed: no command is running whose change that would be (LOOKUP_NOEFFECTS). */
+  private liveValue(dbIndex: number, key: Bytes): Value | undefined {
+    const db = this.deps.databases[dbIndex]!
+    return (db.expiresAtMs(key) ?? Infinity) > this.deps.clock.nowMs() ? db.slots.get(keySlot(key), key) : undefined
+  }
+
+  private retry(entry: BlockedClient): void {
     const { client, wait } = entry
-    if (wait.refusalWhenGone === undefined) return
-    this.remove(entry)
+    this.retried = entry
+    this.answer(entry, () => this.deps.retry(client, wait.retryWith ?? client.blockedRequest!.args))
+    this.retried = undefined
+  }
+
+  /** Ends a wait early (replyToBlockedClientTimedOut). */
+  private endWait(entry: BlockedClient, how: 'timeout' | 'error'): void {
+    if (how === 'error') return this.refuse(entry, 'UNBLOCKED client unblocked via CLIENT UNBLOCK')
+    const { client, wait } = entry
+    this.answer(entry, () => this.deps.asCommand(client, wait.answerTimeout ?? (() => client.reply.nilArray())))
+  }
+
+  private refuse(entry: BlockedClient, message: Bytes): void {
     this.answer(entry, () =>
-      this.deps.asCommand(client, () => {
-        throw new ReplyError(wait.refusalWhenGone)
+      this.deps.asCommand(entry.client, () => {
+        throw new ReplyError(message)
       }),
     )
   }
 
-  private serve(entry: BlockedClient, key: Bytes): void {
-    const { client, wait } = entry
-    // Removed first, because the pop itself changes the key.
-    this.remove(entry)
-    this.answer(entry, () => this.deps.asCommand(client, () => wait.serve(key)))
-  }
-
-  /** Ends a wait early. The reply to a timeout is a null array, whatever the command (replyToBlockedClientOnTimeout). */
-  private endWait(entry: BlockedClient, how: 'timeout' | 'error'): void {
-    if (how === 'error') return this.refuse(entry, 'UNBLOCKED client unblocked via CLIENT UNBLOCK')
-    this.remove(entry)
-    this.answer(entry, () => entry.client.reply.nilArray())
-  }
-
-  private refuse(entry: BlockedClient, message: Bytes): void {
-    this.remove(entry)
-    this.answer(entry, () => this.writeError(entry.client, message))
-  }
-
-  private writeError(client: Client, message: Bytes): void {
-    this.deps.countError(message)
-    client.reply.error(message)
-  }
-
-  /** Writes a reply, unless CLIENT REPLY OFF silences it, and unblocks the client (unblockClient). */
+  /** Ends the wait and writes a reply, unless CLIENT REPLY OFF silences it (unblockClient). `write` may block the client again instead. */
   private answer(entry: BlockedClient, write: () => void): void {
     const { reply, replyMode } = entry.client
     const written = reply.length
+    // Removed first, because a pop changes the key.
+    this.remove(entry)
     write()
+    if (this.blocked.has(entry.client)) return
     if (replyMode === 'off') reply.truncate(written)
     // The client's next requests are read after everything this turn still has to do (server.unblocked_clients).
     if (this.leaving.length === 0) this.deps.soon(() => this.letGo())
@@ -206,17 +210,18 @@ export class BlockedClients {
 
   private remove(entry: BlockedClient): void {
     entry.cancelTimer?.()
+    entry.wait.onEnd?.()
     this.blocked.delete(entry.client)
     this.lines.leave(entry, entry.dbIndex, entry.wait.keys)
     entry.client.unblock = undefined
   }
 
-  private startTimer(entry: BlockedClient, endsAtMs: number): void {
-    const leftMs = endsAtMs - this.deps.clock.monotonicMs()
-    if (leftMs <= 0) return this.endWait(entry, 'timeout')
-    entry.cancelTimer = this.deps.clock.setTimeout(
-      () => this.startTimer(entry, endsAtMs),
-      Math.min(Math.ceil(leftMs), LONGEST_TIMER_MS),
+  private startTimer(entry: BlockedClient): void {
+    const { clock } = this.deps
+    const leftMs = Math.ceil(entry.endsAtMs - clock.monotonicMs())
+    entry.cancelTimer = clock.setTimeout(
+      () => (clock.monotonicMs() < entry.endsAtMs ? this.startTimer(entry) : this.endWait(entry, 'timeout')),
+      Math.min(Math.max(leftMs, 0), LONGEST_TIMER_MS),
     )
   }
 }

@@ -7,22 +7,22 @@ import type { Value } from '../keyspace/value.ts'
 /** The types of value that a client can wait for. */
 export type AwaitedType = 'list' | 'sorted-set' | 'stream'
 
-/** What a blocked client waits for, and how it is served. */
+/** What a blocked client waits for. When a key gets a value of that type, its command runs again. */
 export interface BlockingWait {
-  readonly type: AwaitedType
+  /** Absent if the client waits for something other than keys (WAIT). */
+  readonly type?: AwaitedType
   /** In the order of the command. A key that is named twice counts once. */
   readonly keys: readonly Bytes[]
   /** 0 means forever. */
   readonly timeoutMs: number
-  /**
-   * Serves the client from a key that holds a value of this type. Writes the reply, and puts what replicas need into `propagateAs`.
-   * A ReplyError thrown here becomes the reply and ends the wait.
-   */
-  readonly serve: (key: Bytes) => void
-  /** Whether the key's value, which is of this type, has what the client waits for; absent if any such value does. */
-  readonly canServe?: (key: Bytes) => boolean
-  /** The error for the client once a key no longer holds a value of this type; absent if the client keeps waiting. */
-  readonly refusalWhenGone?: Bytes
+  /** What to run when a key is ready, if that is not the request as it came. */
+  readonly retryWith?: readonly Bytes[]
+  /** The command also runs again when a key no longer holds a value of this type, and then ends with an error. */
+  readonly endsWhenGone?: boolean
+  /** Writes the reply to a timeout, if that is not a null array. */
+  readonly answerTimeout?: () => void
+  /** Called when the wait has ended, in whatever way. */
+  readonly onEnd?: () => void
 }
 
 /** The type of a value if clients can wait for it, else undefined (getBlockedTypeByType). */

@@ -4,6 +4,7 @@ import {
   EXTENSION_FORGOTTEN_NODE,
   EXTENSION_HEAD_SIZE_BYTES,
   EXTENSION_HOSTNAME,
+  EXTENSION_NODENAME,
   EXTENSION_SHARD_ID,
   NODE_ID_SIZE_BYTES,
 } from './layout.ts'
@@ -18,6 +19,7 @@ export interface DecodedExtensions {
 
 interface Draft {
   hostname?: string
+  nodename?: string
   shardId?: string
   forgotten?: ForgottenNode[]
 }
@@ -59,6 +61,8 @@ function readExtension(bytes: Bytes, at: number, sizeBytes: number, into: Draft)
   switch (readU16(bytes, at + 4)) {
     case EXTENSION_HOSTNAME:
       return readHostname(bytes, bodyAt, bodySizeBytes, into)
+    case EXTENSION_NODENAME:
+      return readNodename(bytes, bodyAt, bodySizeBytes, into)
     case EXTENSION_FORGOTTEN_NODE:
       return readForgotten(bytes, bodyAt, bodySizeBytes, into)
     case EXTENSION_SHARD_ID:
@@ -73,6 +77,13 @@ function readHostname(bytes: Bytes, at: number, sizeBytes: number, into: Draft):
   if (hostname === undefined) return rejection('extension-unterminated', 'a hostname without its end')
   if (!isHostname(hostname)) return rejection('hostname', 'a hostname with characters that hostnames do not have')
   into.hostname = hostname
+  return undefined
+}
+
+/** The name only goes into the log, so one that is not plain text is left out rather than refused. */
+function readNodename(bytes: Bytes, at: number, sizeBytes: number, into: Draft): undefined {
+  const nodename = readTerminated(bytes, at, sizeBytes)
+  if (nodename !== undefined && /^[ -~]{1,255}$/.test(nodename)) into.nodename = nodename
   return undefined
 }
 

@@ -92,7 +92,8 @@ function decodeHeader(bytes: Bytes, known: KnownNodes): BusHeader | Rejection {
     announcedIp,
     flags: readU16(bytes, AT.flags),
     state: bytes.charCodeAt(AT.state),
-    messageFlags: bytes.charCodeAt(AT.messageFlags) & ~MFLAG_EXT_DATA,
+    // With extensions the flag says nothing new. Without any, it says that the sender would take some.
+    messageFlags: bytes.charCodeAt(AT.messageFlags) & ~(readU16(bytes, AT.extensions) > 0 ? MFLAG_EXT_DATA : 0),
   }
 }
 

@@ -4,6 +4,7 @@ import {
   EXTENSION_FORGOTTEN_NODE,
   EXTENSION_HEAD_SIZE_BYTES,
   EXTENSION_HOSTNAME,
+  EXTENSION_NODENAME,
   EXTENSION_SHARD_ID,
   HEADER_SIZE_BYTES,
   IP_SIZE_BYTES,
@@ -132,6 +133,7 @@ function gossipTail({ nodeId, ip, port, busPort, flags, plainPort }: GossipEntry
 function encodeExtensions(extensions: PingExtensions): Bytes[] {
   const encoded: Bytes[] = []
   if (extensions.hostname) encoded.push(extension(EXTENSION_HOSTNAME, `${extensions.hostname}\0`))
+  if (extensions.nodename) encoded.push(extension(EXTENSION_NODENAME, `${extensions.nodename}\0`))
   for (const node of extensions.forgotten ?? []) encoded.push(extension(EXTENSION_FORGOTTEN_NODE, forgottenBody(node)))
   if (extensions.shardId) encoded.push(extension(EXTENSION_SHARD_ID, extensions.shardId))
   return encoded

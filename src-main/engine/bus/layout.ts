@@ -37,6 +37,7 @@ export const EXTENSION_HEAD_SIZE_BYTES = 8
 
 /** Extension types: 0 in Redis 7.0, the rest since 7.2. */
 export const EXTENSION_HOSTNAME = 0
+export const EXTENSION_NODENAME = 1
 export const EXTENSION_FORGOTTEN_NODE = 2
 export const EXTENSION_SHARD_ID = 3
 

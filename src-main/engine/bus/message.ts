@@ -62,6 +62,8 @@ export interface GossipEntry {
 /** The ping extensions we read. Redis 7.0 knows only the hostname, the others came with 7.2. */
 export interface PingExtensions {
   readonly hostname?: string
+  /** `cluster-announce-human-nodename` */
+  readonly nodename?: string
   readonly shardId?: string
   readonly forgotten?: readonly ForgottenNode[]
 }

@@ -47,6 +47,7 @@ export function clientInfoLine(client: Client, { clock }: { readonly clock: Cloc
     ['psub', client.patterns.size],
     ['ssub', client.shardChannels.size],
     ['multi', queued?.length ?? -1],
+    ['watch', [...client.watched.values()].reduce((sum, { size }) => sum + size, 0)],
     ['qbuf', client.decoder.heldBytes],
     ['qbuf-free', 0],
     ['argv-mem', client.decoder.argumentBytes],
@@ -64,6 +65,7 @@ export function clientInfoLine(client: Client, { clock }: { readonly clock: Cloc
     ['resp', client.reply.protocol],
     ['lib-name', client.libName],
     ['lib-ver', client.libVersion],
+    ['io-thread', 0],
   ]
   return fields.map(([name, value]) => `${name}=${value}`).join(' ')
 }
@@ -85,6 +87,7 @@ export function peerInfoLine(peer: ReplicationPeer, nowMs: number): Bytes {
     ['psub', 0],
     ['ssub', 0],
     ['multi', -1],
+    ['watch', 0],
     ['qbuf', 0],
     ['qbuf-free', 0],
     ['argv-mem', 0],
@@ -102,6 +105,7 @@ export function peerInfoLine(peer: ReplicationPeer, nowMs: number): Bytes {
     ['resp', 2],
     ['lib-name', ''],
     ['lib-ver', ''],
+    ['io-thread', 0],
   ]
   return fields.map(([name, value]) => `${name}=${value}`).join(' ')
 }

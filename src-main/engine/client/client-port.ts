@@ -24,6 +24,8 @@ import { foreignProtocol, HTTP_ANSWER, isHttpHeaderCommand } from './cross-proto
 const UNAUTHENTICATED_INPUT_BYTES = 1024 * 1024
 /** The lowest value of client-query-buffer-limit. Below it, the setting need not be read. */
 const MIN_INPUT_LIMIT_BYTES = 1024 * 1024
+/** How much is read from a client that waits for the node. What stays with the system is lost if the connection is reset. */
+const WAITING_INPUT_BYTES = MIN_INPUT_LIMIT_BYTES / 2
 /**
  * How much one client may send before timers, the bus and other clients get their turn. libuv would read up to 2 MB at a time, which
  * is seconds of short requests (redis-server reads 16 KB at a time, networking.c readQueryFromClient).
@@ -126,7 +128,7 @@ export class ClientPort {
 
   /** Closes the port and all client connections. */
   async close(): Promise<void> {
-    for (const socket of this.sockets.values()) socket.destroy()
+    for (const client of [...this.sockets.keys()]) client.destroy()
     this.tlsGate.close()
     const servers = [...this.listening.values(), ...this.localServers]
     await Promise.all(servers.map((server) => new Promise<void>((resolve) => server.close(() => resolve()))))
@@ -199,22 +201,41 @@ export class ClientPort {
       this.receive(client, socket, chunk)
       client.decoder.keepRest()
     }
-    input.start((chunk) =>
-      this.node.surroundings.isPaused ? this.takeAfterPause(socket, Buffer.from(chunk), take) : take(chunk),
-    )
+    const takeAfterPause = this.takerAfterPause(client, socket, take)
+    input.start((chunk) => (this.node.surroundings.isPaused ? takeAfterPause(Buffer.from(chunk)) : take(chunk)))
     socket.on('error', (error) => this.node.log('verbose', `Reading from client ${client.address}: ${error.message}`))
-    socket.on('close', () => this.forget(client))
-    socket.on('end', () => socket.end())
+    socket.allowHalfOpen = true
+    const afterItsRequests = (run: () => void): void =>
+      this.node.surroundings.whenRunning(() => client.afterAtomicWork(run))
+    socket.on('close', () => afterItsRequests(() => this.forget(client)))
+    socket.on('end', () => afterItsRequests(() => this.endAfterReplies(client, socket)))
   }
 
-  /** What follows this chunk stays with the system, as it does for a process that is stopped. */
-  private takeAfterPause(socket: Socket, chunk: Buffer, take: (chunk: Buffer) => void): void {
-    socket.pause()
-    this.node.surroundings.whenRunning(() => {
-      if (socket.destroyed) return
-      socket.resume()
-      take(chunk)
-    })
+  private endAfterReplies(client: Client, socket: Socket): void {
+    if (this.unflushed.has(client)) {
+      this.events.beforeReplies()
+      this.flush(client)
+    }
+    socket.end()
+    // Its blocked pop must not take an element that the next held command pushes.
+    if (client.isSuspended) this.forget(client)
+  }
+
+  /** A process that is stopped reads all that has come at once, before its first reply could meet a connection that was reset. */
+  private takerAfterPause(client: Client, socket: Socket, take: (chunk: Buffer) => void): (chunk: Buffer) => void {
+    const chunks: Buffer[] = []
+    let sizeBytes = 0
+    return (chunk) => {
+      if ((sizeBytes += chunk.length) >= WAITING_INPUT_BYTES) socket.pause()
+      if (chunks.push(chunk) > 1) return
+      this.node.surroundings.whenRunning(() => {
+        const all = Buffer.concat(chunks.splice(0))
+        sizeBytes = 0
+        if (client.isGone) return
+        socket.resume()
+        take(all)
+      })
+    }
   }
 
   private forget(client: Client): void {
@@ -234,6 +255,7 @@ export class ClientPort {
     this.node.surroundings.handedOver(socket)
     socket.removeAllListeners('error')
     socket.removeAllListeners('end')
+    socket.allowHalfOpen = false
     this.forget(client)
     const pendingInput = client.decoder.takeRest()
     const { id, name, connectedAtMs, ip, port } = client
@@ -251,7 +273,7 @@ export class ClientPort {
     client.decoder.push(chunk, true)
     if (this.isInputTooLong(client)) return
     if (client.isSuspended) {
-      if (client.decoder.pendingBytes > 1024 * 1024) socket.pause()
+      if (hasEnoughWaiting(client)) socket.pause()
       return
     }
     if (this.eviction.isLimited && !this.evictAfter(client)) return
@@ -299,6 +321,7 @@ export class ClientPort {
       ? this.node.config.memoryBytes('client-query-buffer-limit')
       : UNAUTHENTICATED_INPUT_BYTES
     if (client.decoder.pendingBytes <= limit) return false
+    this.node.stats.inputLimitDisconnections++
     this.node.log('warning', `Closing client that reached max query buffer length: ${client.address}`)
     client.destroy()
     return true
@@ -334,13 +357,14 @@ export class ClientPort {
     client.turnInputBytes = 0
     if (socket === undefined || this.isOutputTooLong(client)) return
     if (client.reply.length > 0) {
+      client.lastActiveAtMs = this.node.clock.nowMs()
       this.node.stats.netOutputBytes += client.reply.length
       this.node.stats.writesProcessed++
       client.reply.drain((part) => socket.write(part, 'latin1'))
     }
     // Not `end`: a peer that keeps sending after a protocol error must find the connection closed.
     if (client.closeAfterReply) socket.destroySoon()
-    else if (socket.isPaused() && !client.isSuspended) socket.resume()
+    else if (socket.isPaused() && !hasEnoughWaiting(client)) socket.resume()
     this.isOutputTooLong(client)
   }
 
@@ -349,6 +373,7 @@ export class ClientPort {
     const { node } = this
     const waitingBytes = client.outputBufferBytes
     if (waitingBytes === 0 || !node.outputLimits.isExceeded(client, waitingBytes)) return false
+    node.stats.outputLimitDisconnections++
     node.log('warning', `Client ${clientInfoLine(client, node)} closed for overcoming of output buffer limits.`)
     client.destroy()
     return true
@@ -359,6 +384,11 @@ const PROTECTED_MODE_REFUSAL =
   '-DENIED Redis is running in protected mode because protected mode is enabled and no password is set for the default user. ' +
   'In this mode connections are only accepted from the loopback interface. To connect from other machines set a password ' +
   "(CONFIG SET requirepass), or turn protection off with 'CONFIG SET protected-mode no' from the loopback interface.\r\n"
+
+/** Never true of a blocked client: that is read on, as in Redis, to see its connection end. */
+function hasEnoughWaiting(client: Client): boolean {
+  return client.isSuspendedAtomically && client.decoder.pendingBytes >= WAITING_INPUT_BYTES
+}
 
 function isRefusedByProtectedMode(node: NodeServices, client: Client): boolean {
   return node.config.boolean('protected-mode') && node.acl.defaultUser.needsNoPassword && !isLoopback(client.ip)

@@ -76,6 +76,8 @@ export class Client {
   replyMode: 'on' | 'off' | 'skip-next' | 'skip' = 'on'
   /** Messages written while replies are off. They are not replies, so they are sent anyway (CLIENT_PUSHING). */
   unsilenced = ''
+  /** Messages that its own command has published to it. They follow the reply; undefined while no command runs (pending_push_messages). */
+  ownMessages: Bytes | undefined
   noEvict = false
   noTouch = false
   isMonitor = false
@@ -92,6 +94,10 @@ export class Client {
   /** The command it is blocked in, and how long that ran before it blocked. Unset once the client is served. */
   blockedRequest:
     { readonly found: FoundCommand; readonly args: readonly Bytes[]; readonly microseconds: number } | undefined
+  /** The offset of the replication stream after its last write. */
+  writeOffset = 0n
+  /** Whether its last write is on disk. Unset if no append-only file got it. */
+  isWriteOnDisk: (() => boolean) | undefined
   transaction: Transaction | undefined
   /** Watched keys by database index. `isWatchDirty` is set when one of them changes. */
   readonly watched = new Map<number, Set<Bytes>>()
@@ -112,6 +118,8 @@ export class Client {
   /** Ends a blocking command, with its timeout reply or an error. Unset while the client is not blocked. */
   unblock: ((how: 'timeout' | 'error') => void) | undefined
   private suspensions = 0
+  private atomicSuspensions = 0
+  private deferred: (() => void)[] | undefined = undefined
   private readonly socket: Socket
   private readonly onResume: (client: Client) => void
   private readonly onDetach: (client: Client) => TakenSocket
@@ -169,16 +177,35 @@ export class Client {
   /**
    * Stops reading this client's requests until the returned function is called. For commands that answer later (MIGRATE, WAIT,
    * blocking pops). Replies already written are still sent.
+   * @param isAtomic Redis would serve nobody meanwhile. So it would run all that the client has sent before it sees the connection end.
    */
-  suspend(): () => void {
+  suspend({ isAtomic = false } = {}): () => void {
     this.suspensions++
+    if (isAtomic) this.atomicSuspensions++
     let isOver = false
     return () => {
       if (isOver) return
       isOver = true
       this.suspensions--
+      if (isAtomic) this.atomicSuspensions--
       if (this.suspensions === 0) this.onResume(this)
+      if (this.atomicSuspensions === 0) for (const run of this.deferred?.splice(0) ?? []) run()
     }
+  }
+
+  get isSuspendedAtomically(): boolean {
+    return this.atomicSuspensions > 0
+  }
+
+  /** Runs `run` now, or when the atomic suspensions are over and the requests behind them have been served. */
+  afterAtomicWork(run: () => void): void {
+    if (this.atomicSuspensions === 0) run()
+    else (this.deferred ??= []).push(run)
+  }
+
+  /** Whether CLIENT REPLY silences the command that is running. */
+  get isSilenced(): boolean {
+    return this.replyMode === 'off' || this.replyMode === 'skip'
   }
 
   /** Hands over the socket and ends request handling. For PSYNC, whose stream is not made of requests. */

@@ -26,6 +26,10 @@ export interface ClusterConfig {
   readonly announcePort: number
   readonly announceBusPort: number
   readonly announceHostname: string
+  /** `cluster-announce-human-nodename` */
+  readonly announceNodename?: string
+  /** Whether CLUSTER FORGET is passed on to other nodes, as since Redis 7.2. The simulator shows what happens without that. */
+  readonly spreadsForget?: boolean
   /** A lower limit than usual for the healthy nodes that a heartbeat tells about. No setting leads here; the simulator uses it. */
   readonly mostGossipEntries?: number | undefined
 }

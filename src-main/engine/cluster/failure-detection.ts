@@ -82,5 +82,7 @@ export function suspectIfSilent(step: Step, node: ClusterNode): boolean {
   node.flags |= FLAG_PFAIL
   step.state.suspects.add(node)
   step.event({ kind: 'possibly-failing', nodeId: node.id })
+  // The only primary gets no report from another one, which would make it count.
+  if (isPrimary(step.state.myself) && step.state.size === 1) markFailedIfQuorum(step, node)
   return true
 }

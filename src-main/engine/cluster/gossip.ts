@@ -36,17 +36,19 @@ function hearAboutKnown(step: Step, sender: ClusterNode | undefined, node: Clust
   if (node.flags & SUSPECT && !(entry.flags & (SUSPECT | FLAG_NOADDR))) followNewAddress(step, node, entry)
 }
 
+const named = ({ id, nodename }: ClusterNode): string => (nodename === '' ? id : `${id} (${nodename})`)
+
 function hearVerdict(step: Step, sender: ClusterNode, node: ClusterNode, entry: GossipEntry): void {
   if (entry.flags & SUSPECT) {
     node.failReports ??= new FailureReports(step.nowMs)
     if (node.failReports.add(sender, step.nowMs)) {
-      step.log('verbose', `Node ${sender.id} reported node ${node.id} as not reachable.`)
+      step.log('verbose', `Node ${named(sender)} reported node ${named(node)} as not reachable.`)
     }
     markFailedIfQuorum(step, node)
     return
   }
   if (node.failReports?.delete(sender)) {
-    step.log('verbose', `Node ${sender.id} reported node ${node.id} is back online.`)
+    step.log('verbose', `Node ${named(sender)} reported node ${named(node)} is back online.`)
   }
 }
 

@@ -38,8 +38,14 @@ export class ClusterNode {
   slotSpan: SlotSpan | undefined = undefined
   /** Undefined for a primary, and for a replica whose primary we don't know. */
   replicaOf: ClusterNode | undefined = undefined
+  /** Whose replica it was before it became a primary. */
+  promotedFrom: ClusterNode | undefined = undefined
   #replicas = NO_REPLICAS
   hostname = ''
+  /** Its name in the log. */
+  nodename = ''
+  /** It has said so. Before Redis 7.0, a node drops a heartbeat with extensions. */
+  takesExtensions = false
   shardId = ''
   readonly createdMs: number
   failMs = 0

@@ -16,6 +16,7 @@ export function becomePrimary(step: Step, node: ClusterNode): void {
     if (node !== step.state.myself) node.flags |= FLAG_MIGRATE_TO
   }
   node.flags = (node.flags & ~FLAG_REPLICA) | FLAG_PRIMARY
+  node.promotedFrom = node.replicaOf
   node.replicaOf = undefined
   step.later('saveConfig', 'updateState')
   step.slotMapChanged()
@@ -32,6 +33,7 @@ export function followPrimary(step: Step, primary: ClusterNode): void {
     closeAllSlots(state)
   } else if (myself.replicaOf) {
     removeReplica(myself.replicaOf, myself)
+    if (myself.replicaOf !== primary) leaveShardChannels(step, myself.replicaOf)
   }
   myself.replicaOf = primary
   addReplica(primary, myself)
@@ -40,6 +42,12 @@ export function followPrimary(step: Step, primary: ClusterNode): void {
   resetManualFailover(step)
   step.slotMapChanged()
   step.event({ kind: 'role-changed', nodeId: myself.id, replicaOf: primary.id })
+}
+
+/** The messages of that shard no longer come here (removeAllNotOwnedShardChannelSubscriptions). */
+function leaveShardChannels(step: Step, former: ClusterNode): void {
+  for (let slot = former.lowestSlot; slot <= former.highestSlot; slot++)
+    if (step.state.slotOwners[slot] === former) step.unsubscribeSlot(slot)
 }
 
 /** Tells the rest of the node which primary to replicate from. */

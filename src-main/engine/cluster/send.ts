@@ -1,6 +1,13 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { encodeMessage } from '../bus/encode.ts'
-import { type BusHeader, type MessageType, MFLAG_FORCEACK, MFLAG_PAUSED } from '../bus/message.ts'
+import {
+  type BusHeader,
+  type MessageType,
+  MFLAG_EXT_DATA,
+  MFLAG_FORCEACK,
+  type PingExtensions,
+  MFLAG_PAUSED,
+} from '../bus/message.ts'
 import { announcedBusPort, announcedPort } from './config.ts'
 import { FLAG_HANDSHAKE, FLAG_MYSELF } from './flags.ts'
 import { chooseGossip } from './gossip-choice.ts'
@@ -36,9 +43,18 @@ export function sendPing(step: Step, link: ClusterLink | undefined, type: 'ping'
   if (!link) return
   if (!link.inbound && type === 'ping' && link.node) link.node.pingSentMs = step.nowMs
   const gossip = chooseGossip(step, link)
-  const { hostname } = step.state.myself
-  const extensions = hostname === '' ? {} : { hostname }
-  step.send(link, type, encodeMessage({ type, header: ownHeader(step), gossip, extensions }))
+  const header = ownHeader(step, step.config.spreadsForget === true ? MFLAG_EXT_DATA : 0)
+  step.send(link, type, encodeMessage({ type, header, gossip, extensions: extensionsFor(step, link) }))
+}
+
+/** cluster.c, writePingExt. */
+function extensionsFor({ state, config, nowMs }: Step, link: ClusterLink): PingExtensions {
+  const { hostname } = state.myself
+  if (link.node?.takesExtensions !== true) return { hostname }
+  const forgotten = (config.spreadsForget === true ? [...state.blacklist] : [])
+    .map(([nodeId, untilMs]) => ({ nodeId, ttlSeconds: Math.floor((untilMs - nowMs) / 1000) }))
+    .filter(({ ttlSeconds }) => ttlSeconds > 0)
+  return { hostname, nodename: config.announceNodename ?? '', forgotten }
 }
 
 /** Sends our current state to all nodes, or to the other replicas of our shard, without waiting for the next ping. */

@@ -51,7 +51,7 @@ function flagsAt({ name, keys = [] }: AnyCommand, index: number): readonly KeySp
   const fixed = keys.find(({ begin, find }) => 'index' in begin && 'lastKey' in find && begin.index === index)
   if (fixed !== undefined) return fixed.flags
   // No key spec describes SORT's destination, because it can be anywhere among the options (sortGetKeys).
-  return name === 'sort' ? STORED : (keys.at(-1)?.flags ?? READ_AND_CHANGED)
+  return name === 'sort' ? STORED : (keys.at(-1)?.flags.filter((flag) => flag !== 'incomplete') ?? READ_AND_CHANGED)
 }
 
 /**

@@ -8,7 +8,7 @@ import { persistenceDirectives } from './directives/persistence.ts'
 import { replicationDirectives } from './directives/replication.ts'
 import { tlsDirectives } from './directives/tls.ts'
 
-/** Every directive of Redis 7.0. */
+/** Every directive of Redis 8.0. */
 export const allDirectives: readonly Directive[] = [
   ...networkDirectives,
   ...generalDirectives,

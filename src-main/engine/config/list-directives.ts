@@ -124,7 +124,7 @@ export const latencyPercentilesDirective: Directive = {
     if (words.length === 1 && words[0] === '') return ''
     return words.map(percentile).join(' ')
   },
-  // Redis 7.0 writes the default too, and then no older server starts with the file.
+  // Redis writes the default too, and then no older server starts with the file.
   rewrite: (value) => rewriteOneLine('latency-tracking-info-percentiles', value, value || '""', DEFAULT_PERCENTILES),
 }
 

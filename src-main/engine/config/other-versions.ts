@@ -1,7 +1,7 @@
 import type { Bytes } from '../../shared/bytes.ts'
 
 /*
- * What configuration files of other versions than Redis 7.0 may hold. These names are known in files and on the command line only. CONFIG GET
+ * What configuration files of other versions than Redis 8.0 may hold. These names are known in files and on the command line only. CONFIG GET
  * and SET don't know them, because tools ask there to find out what a server can do.
  */
 
@@ -21,38 +21,25 @@ export const OTHER_SENTINEL_NAMES: ReadonlyMap<string, string> = new Map([
 
 /** Settings that this node doesn't have. Their lines are skipped, and CONFIG REWRITE leaves them as they are. */
 const SKIPPED: ReadonlySet<string> = new Set([
-  // Redis before 7.0
+  // Redis before 8.0
   'gopher-enabled',
+  'io-threads-do-reads',
   'list-max-ziplist-entries',
   'list-max-ziplist-value',
   'lua-replicate-commands',
-  // Both Redis since 7.2 and Valkey
-  'aof-rewrite-cpulist',
-  'bgsave-cpulist',
-  'bio-cpulist',
-  'cluster-announce-human-nodename',
-  'cluster-ping-interval',
+  // Both Redis after 8.0 and Valkey
   'cluster-slot-stats-enabled',
-  'hide-user-data-from-log',
   'lua-enable-deprecated-api',
-  'locale-collate',
-  'max-new-connections-per-cycle',
-  'max-new-tls-connections-per-cycle',
-  'server-cpulist',
-  'set-max-listpack-entries',
-  'set-max-listpack-value',
   'tls-auth-clients-user',
-  // Redis 8
+  // Redis after 8.0
   'aof-load-corrupt-tail-max-size',
   'array-slice-size',
   'array-sparse-kmax',
   'array-sparse-kmin',
-  'cluster-compatibility-sample-ratio',
   'cluster-slot-migration-handoff-max-lag-bytes',
   'cluster-slot-migration-write-pause-timeout',
   'key-memory-histograms',
   'lookahead',
-  'replica-full-sync-buffer-limit',
   'slowlog-entry-max-argc',
   'slowlog-entry-max-string-len',
   'stream-idmp-duration',
@@ -61,7 +48,6 @@ const SKIPPED: ReadonlySet<string> = new Set([
   'cluster-slot-migration-max-archived-tasks',
   'cluster-slot-migration-sync-buffer-drain-timeout',
   'lazyexpire-nested-arbitrary-keys',
-  'repl-rdb-channel',
   // Valkey 8 and 9
   'active-defrag-cycle-us',
   'availability-zone',

@@ -63,3 +63,10 @@ export function refuseSaveAndNoSave(flags: readonly Bytes[]): string | undefined
   const isBoth = flags.includes('save') && flags.includes('nosave')
   return isBoth ? "shutdown options SAVE and NOSAVE can't be used simultaneously" : undefined
 }
+
+/** The name stands in nodes.conf, between commas (isValidAnnouncedNodename). */
+export function refuseNodename(name: Bytes): string | undefined {
+  return /^[^!#$%&()*+:;<>?@[\]^{|}~]*$/.test(name)
+    ? undefined
+    : 'Announced human node name contained invalid character'
+}

@@ -47,24 +47,21 @@ export function textDirective(
   }
 }
 
-/**
- * One of several words, in any case. `synonyms` maps a word to the one that CONFIG GET shows for it. `newer` are words that came after
- * Redis 7.0, whose refusal doesn't list them.
- */
+/** One of several words, in any case. `synonyms` maps a word to the one that CONFIG GET shows for it. */
 export function choiceDirective(
   name: string,
   defaultValue: string,
   choices: readonly string[],
-  traits: DirectiveTraits & { synonyms?: ReadonlyMap<string, string>; newer?: readonly string[] } = {},
+  traits: DirectiveTraits & { synonyms?: ReadonlyMap<string, string> } = {},
 ): Directive {
-  const { synonyms, newer = [], ...rest } = traits
+  const { synonyms, ...rest } = traits
   return {
     ...rest,
     name,
     defaultValue,
     parse(words) {
       const value = words.length === 1 ? asciiLower(words[0]!) : ''
-      if (!choices.includes(value) && !newer.includes(value))
+      if (!choices.includes(value))
         throw new DirectiveError(`argument(s) must be one of the following: ${choices.join(', ')}`)
       return synonyms?.get(value) ?? value
     },

@@ -21,7 +21,7 @@ export function redacted(args: readonly Bytes[], config: Config): readonly Bytes
         ]),
       )
     case 'acl':
-      return asciiLower(args[1]) === 'setuser' ? args.map((arg, index) => (index < 2 ? arg : HIDDEN)) : args
+      return /^(set|get|del)user$/i.test(args[1] ?? '') ? args.map((arg, index) => (index < 2 ? arg : HIDDEN)) : args
     case 'config':
       return asciiLower(args[1]) === 'set'
         ? args.map((arg, index) =>

@@ -14,16 +14,13 @@ export class Accounting {
     this.tracksLatency = node.config.live('latency-tracking')
   }
 
-  /** Records one command. If it blocks (`isWaiting`), slow log and latencies follow when it is served (call, CLIENT_BLOCKED). */
+  /** Records one command. One that waits for keys is counted when its wait ends (call, CLIENT_BLOCKED). */
   record(client: Client, found: FoundCommand, args: readonly Bytes[], microseconds: number, isWaiting: boolean): void {
     const { node } = this
     const { spec, fullName, facts } = found
-    const counts = node.stats.command(fullName)
-    counts.calls++
-    counts.microseconds += microseconds
-    node.stats.commandsProcessed++
+    if (client.unblock === undefined) this.count(fullName, microseconds)
     if (facts.looksUp) node.stats.countLookups(client.context.db)
-    if (facts.isReadonly && node.tracking.isActive) node.tracking.served(client, spec)
+    if (facts.isReadonly && node.tracking.isActive) node.tracking.served(client, spec, args)
     node.latency.record(facts.isFast ? 'fast-command' : 'command', microseconds / 1000, client.context.nowMs)
     if (isWaiting) {
       client.blockedRequest = { found, args, microseconds }
@@ -41,9 +38,16 @@ export class Accounting {
     if (request === undefined) return
     const { fullName, facts } = request.found
     const totalMicroseconds = request.microseconds + microseconds
-    node.stats.command(fullName).microseconds += microseconds
+    this.count(fullName, totalMicroseconds)
     if (facts.isSlowLogged) node.slowlog.record(client, request.args, totalMicroseconds)
     node.latency.record('command-unblocking', microseconds / 1000, client.context.nowMs)
     if (this.tracksLatency.number === 1) node.commandLatencies.record(fullName, totalMicroseconds)
+  }
+
+  private count(fullName: string, microseconds: number): void {
+    const counts = this.node.stats.command(fullName)
+    counts.calls++
+    counts.microseconds += microseconds
+    this.node.stats.commandsProcessed++
   }
 }

@@ -2,6 +2,7 @@ import { loggedDenial, refusalText } from '../acl/refusals.ts'
 import { asciiTrimEnd } from '../../shared/ascii.ts'
 import { type Bytes, isTooLongToHold, TOO_LONG_TO_HOLD } from '../../shared/bytes.ts'
 import type { Client, QueuedCommand } from '../client/client.ts'
+import { noteWrite } from '../client/last-write.ts'
 import type { Redirection } from '../cluster/route.ts'
 import type { AnyCommand } from '../commands/any-command.ts'
 import { OUT_OF_MEMORY } from '../commands/reply-errors.ts'
@@ -13,6 +14,7 @@ import { ReplyError } from '../reply-error.ts'
 import type { DispatchTap } from '../tap.ts'
 import { Accounting } from './accounting.ts'
 import { type AdmissionRules, clientRefusalOf, isUnhindered, nodeRefusalOf } from './admission.ts'
+import { comesFromOtherData, inKnownForm, isNotUnderstood, trimmedSlots } from './newer-forms.ts'
 import type { Propagation } from './propagation.ts'
 import type { RedirectRules } from './redirect.ts'
 import { TurnClock } from './turn-clock.ts'
@@ -35,6 +37,8 @@ export class Dispatcher {
   /** Errors up to this count are already attributed. If a command in EXEC fails, EXEC itself doesn't count as failed (call, prev_err_count). */
   private errorsAccountedFor = 0
   private running: FoundCommand | undefined
+  /** The last command that ended with an error. */
+  private lastFailure: { readonly problem: string; readonly found: Runnable } | undefined
   /** When last checked, the node's state refused no command, so the check can be skipped for now. */
   private isUnhindered = false
   private readonly node: NodeServices
@@ -64,6 +68,7 @@ export class Dispatcher {
   /** Must be called before the requests that arrived in one turn of the event loop. They share its time. */
   startTurn(): void {
     this.turn.start()
+    this.node.stats.turns++
     this.isUnhindered = isUnhindered(this.admission)
   }
 
@@ -93,6 +98,7 @@ export class Dispatcher {
       // Commands that would only be queued are held too (processCommand).
       if (clientPause.isActive && clientPause.mustHold(client, this.asAsked(client, found, args).spec))
         return clientPause.hold(client, () => this.dispatchHeld(client, args))
+      client.ownMessages = ''
       if (client.transaction !== undefined && !found.facts.isNeverQueued)
         enqueue(client, { spec: found.spec, args, flags: this.asAsked(client, found, args).spec.flags })
       else this.call(client, found, args)
@@ -118,7 +124,6 @@ export class Dispatcher {
     const { node, propagation, turn } = this
     const ctx = contextOf(client)
     const written = client.reply.length
-    if (client.tracking !== undefined) client.tracking.request = { spec: found.spec, args }
     const startedMs = turn.monotonicMs
     const dirtyBefore = propagation.dirty
     const busyBefore = node.scripting.busy
@@ -134,6 +139,7 @@ export class Dispatcher {
     } catch (error) {
       client.reply.truncate(written)
       this.replyWithError(client, error, args)
+      this.lastFailure = { problem: error instanceof Error ? error.message : String(error), found }
     }
     if (node.scripting.busy === busyBefore)
       this.conclude(client, found, args, startedMs, propagation.dirty !== dirtyBefore, client.isSuspended)
@@ -152,7 +158,9 @@ export class Dispatcher {
     const { node, propagation, turn } = this
     // Fed after the command has run, so that EXEC comes after the commands it ran.
     if (node.monitors.isWatched && found.facts.isShownToMonitors) node.monitors.feed(client, args)
+    const { sentCount } = propagation
     this.leave(client, found, args, changed)
+    if (propagation.sentCount !== sentCount) noteWrite(client, node)
     if (!found.facts.isOfKeysOnly) this.isUnhindered = isUnhindered(this.admission)
     if (node.stats.errorReplies !== this.errorsAccountedFor) {
       node.stats.command(found.fullName).failed++
@@ -188,7 +196,25 @@ export class Dispatcher {
     }
   }
 
-  /** Serves a blocked client as a separate command, so that its changes are sent to replicas. */
+  /** Runs a blocked client's command again, with the rights that its user has now. It may block again (unblockClientOnKey). */
+  retryBlocked(client: Client, args: readonly Bytes[]): void {
+    const { found } = client.blockedRequest!
+    const denial = loggedDenial(this.node, client, found.spec, args, 'toplevel')
+    const refusal = denial === undefined ? this.redirectAfterMigrate(client, found, args) : refusalText(denial)
+    if (refusal === undefined)
+      return this.executeBlocked(client, () => (found as Runnable).run!(contextOf(client), args))
+    client.blockedRequest = undefined
+    this.countRejected(found.spec, refusal)
+    client.reply.error(refusal)
+  }
+
+  /** The redirect for a blocked command whose key has left with MIGRATE. Slots that have another owner end their waits by themselves. */
+  private redirectAfterMigrate(client: Client, found: FoundCommand, args: readonly Bytes[]): Bytes | undefined {
+    const redirect = this.redirect?.redirectOf(client, found, args)
+    return redirect?.startsWith('ASK ') || redirect?.startsWith('TRYAGAIN ') ? redirect : undefined
+  }
+
+  /** Goes on with a blocked client's command as a separate command, so that its changes are sent to replicas. */
   executeBlocked(client: Client, serve: () => void): void {
     const ctx = contextOf(client)
     const written = client.reply.length
@@ -203,8 +229,10 @@ export class Dispatcher {
       this.replyWithError(client, error, [client.lastCommand])
       this.node.stats.command(client.lastCommand).failed++
     }
+    // As in Redis, WAIT doesn't cover this change: it is sent outside the command that the client's offset follows (unblockClientOnKey).
     this.propagation.leave(client.dbIndex, ctx.propagateAs ?? [])
-    this.accounting.recordServed(client, (this.node.clock.monotonicMs() - startedMs) * 1000)
+    if (client.unblock === undefined)
+      this.accounting.recordServed(client, (this.node.clock.monotonicMs() - startedMs) * 1000)
   }
 
   /** Counts a command that was refused inside another one. The outer one doesn't count as failed (incrCommandStatsOnError). */
@@ -220,7 +248,9 @@ export class Dispatcher {
   }
 
   /** Applies a command of the primary's stream, without admission or reply. Returns why the dataset now differs from the primary's, if it does. */
-  applyFromPrimary(primary: Client, args: readonly Bytes[]): string | undefined {
+  applyFromPrimary(primary: Client, sent: readonly Bytes[]): string | undefined {
+    const args = inKnownForm(sent)
+    this.lastFailure = undefined
     this.startTurn()
     primary.context.nowMs = this.turn.nowMs
     let found: Runnable | undefined
@@ -235,6 +265,7 @@ export class Dispatcher {
     }
     const answer = primary.reply.take()
     if (answer.startsWith('-')) problem = asciiTrimEnd(answer.slice(1))
+    else if (found?.fullName === 'exec') ({ problem, found } = this.failureInExec(problem, found))
     if (problem === undefined) return undefined
     this.node.stats.streamErrors++
     this.node.log(
@@ -244,26 +275,49 @@ export class Dispatcher {
     return found !== undefined && this.isToBeExpected(found, problem) ? undefined : problem
   }
 
+  /** For a command of the primary's stream, which is not run. */
+  whyUnknown(sent: readonly Bytes[]): string | undefined {
+    try {
+      if (trimmedSlots(sent) === undefined) this.commands.lookup(inKnownForm(sent))
+      return undefined
+    } catch (error) {
+      return error instanceof Error ? error.message : String(error)
+    }
+  }
+
+  /** EXEC itself succeeds even if one of its commands fails. */
+  private failureInExec(
+    problem: string | undefined,
+    found: Runnable,
+  ): { problem: string | undefined; found: Runnable } {
+    return this.lastFailure ?? { problem, found }
+  }
+
   /** Whether an error is no sign of a different dataset: a script failed at the primary too, or clients wrote to this writable replica. */
   private isToBeExpected(found: FoundCommand, problem: string): boolean {
     return (
       found.flagsFor !== undefined ||
-      (!this.node.config.boolean('replica-read-only') && !problem.startsWith('ERR syntax error'))
+      (!this.node.config.boolean('replica-read-only') && comesFromOtherData(found.fullName, problem))
     )
   }
 
   /**
-   * Applies a command of the append-only file. It is neither counted nor propagated, and its reply is ignored, even an error.
-   * @throws ReplyError for an unknown command.
+   * Applies a command of the append-only file. It is neither counted nor propagated, and its reply is ignored.
+   * @throws ReplyError for a command, an option or a format that this node doesn't know, since the write would be lost.
    */
-  applyFromDisk(client: Client, args: readonly Bytes[]): void {
-    const { spec } = this.commands.lookup(args)
+  applyFromDisk(client: Client, logged: readonly Bytes[]): void {
+    const args = inKnownForm(logged)
+    const found = this.commands.lookup(args)
+    const { spec } = found
     client.context.nowMs = this.node.clock.nowMs()
     this.propagation.enter()
     try {
       spec.run!(contextOf(client), args)
     } catch (error) {
-      if (!(error instanceof ReplyError)) throw error
+      if (!(error instanceof ReplyError) || (found.flagsFor === undefined && isNotUnderstood(error.message)))
+        throw error
+      if (!comesFromOtherData(found.fullName, error.message))
+        this.node.log('warning', `The command '${found.fullName}' of the append only file has failed: ${error.message}`)
     } finally {
       this.propagation.leave(client.dbIndex, [])
       client.reply.take()
@@ -313,7 +367,7 @@ export class Dispatcher {
       args,
       client.transaction === undefined ? 'toplevel' : 'multi',
     )
-    if (denial !== undefined) throw new ReplyError(refusalText(denial, asked.fullName))
+    if (denial !== undefined) throw new ReplyError(refusalText(denial))
     const redirect = found.facts.isRouted ? this.redirect?.redirectOf(client, found, args) : undefined
     if (redirect !== undefined) {
       this.tap?.redirected?.(client, args, redirect)
@@ -374,10 +428,15 @@ function enqueue(client: Client, command: QueuedCommand): void {
   client.reply.simple('QUEUED')
 }
 
-/** Ends ASKING, which holds for one command or transaction, and removes a reply that CLIENT REPLY OFF or SKIP silences (resetClient, prepareClientToWrite). */
+/** Ends ASKING, which holds for one command or transaction, removes a reply that CLIENT REPLY OFF or SKIP silences, and adds the messages that had to wait for the reply (resetClient, prepareClientToWrite). */
 function afterCommand(client: Client, written: number): void {
   if (client.isAsking && client.lastCommand !== 'asking' && client.transaction === undefined) client.isAsking = false
-  if (client.replyMode === 'on') return
+  if (client.replyMode !== 'on') silence(client, written)
+  if (client.ownMessages) client.reply.raw(client.ownMessages)
+  client.ownMessages = undefined
+}
+
+function silence(client: Client, written: number): void {
   client.reply.truncate(written)
   client.reply.raw(client.unsilenced)
   if (client.replyMode === 'skip') client.replyMode = 'on'

@@ -1,7 +1,11 @@
 import type { Bytes } from '../../shared/bytes.ts'
+import type { Keyspace } from '../keyspace/keyspace.ts'
+import { changesFieldExpiry, expiriesAfter } from '../replication/expiries-after-exec.ts'
 
 const MULTI: readonly Bytes[] = ['MULTI']
 const EXEC: readonly Bytes[] = ['EXEC']
+/** In place of a database's index: the command needs no SELECT before it. */
+const ANY_DATABASE = -1
 
 /** Where a change goes. A script can choose (redis.set_repl); all other changes go everywhere. */
 export interface Destinations {
@@ -10,6 +14,14 @@ export interface Destinations {
 }
 
 export const EVERYWHERE: Destinations = { replicas: true, appendOnlyFile: true }
+const TO_REPLICAS: Destinations = { replicas: true, appendOnlyFile: false }
+const TO_FILE: Destinations = { replicas: false, appendOnlyFile: true }
+
+interface Change {
+  readonly dbIndex: number
+  readonly args: readonly Bytes[]
+  readonly to: Destinations
+}
 
 type Send = (dbIndex: number, args: readonly Bytes[], to: Destinations) => void
 
@@ -20,13 +32,17 @@ type Send = (dbIndex: number, args: readonly Bytes[], to: Destinations) => void
 export class Propagation {
   /** Counts changes to any database. The dispatcher compares it before and after a command (server.dirty). */
   dirty = 0
+  /** Rises whenever changes are sent. */
+  sentCount = 0
   private depth = 0
   private isScattered = false
-  private pending: { readonly dbIndex: number; readonly args: readonly Bytes[]; readonly to: Destinations }[] = []
+  private pending: Change[] = []
   private readonly send: Send
+  private readonly databases: () => readonly Keyspace[]
 
   /** `send` puts one command into the replication stream and the append-only file, or into one of them. */
-  constructor(send: Send) {
+  constructor(send: Send, databases: () => readonly Keyspace[]) {
+    this.databases = databases
     this.send = send
   }
 
@@ -57,6 +73,7 @@ export class Propagation {
   leaveWith(dbIndex: number, args: readonly Bytes[], to = EVERYWHERE): void {
     if (this.depth > 1 || this.pending.length > 0) return this.leave(dbIndex, [args], to)
     this.depth--
+    this.sentCount++
     this.send(dbIndex, args, to)
   }
 
@@ -70,9 +87,25 @@ export class Propagation {
     if (this.pending.length === 0) return
     const commands = this.pending
     this.pending = []
+    this.sentCount++
+    if (commands.length === 1 || this.isScattered || !commands.some(changesFieldExpiry))
+      return this.sendTogether(commands, EVERYWHERE)
+    const [forFile, forReplicas] = [
+      commands.filter(({ to }) => to.appendOnlyFile),
+      commands.filter(({ to }) => to.replicas),
+    ]
+    this.sendTogether(forFile, TO_FILE)
+    this.sendTogether(
+      forReplicas.filter((change) => !changesFieldExpiry(change)),
+      TO_REPLICAS,
+    )
+    for (const { dbIndex, args } of expiriesAfter(forReplicas, this.databases())) this.send(dbIndex, args, TO_REPLICAS)
+  }
+
+  private sendTogether(commands: readonly Change[], only: Destinations): void {
     const isTransaction = commands.length > 1 && !this.isScattered
-    if (isTransaction) this.send(commands[0]!.dbIndex, MULTI, EVERYWHERE)
-    for (const { dbIndex, args, to } of commands) this.send(dbIndex, args, to)
-    if (isTransaction) this.send(commands.at(-1)!.dbIndex, EXEC, EVERYWHERE)
+    if (isTransaction) this.send(ANY_DATABASE, MULTI, only)
+    for (const { dbIndex, args, to } of commands) this.send(dbIndex, args, only === EVERYWHERE ? to : only)
+    if (isTransaction) this.send(ANY_DATABASE, EXEC, only)
   }
 }

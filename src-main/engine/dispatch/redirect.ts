@@ -21,18 +21,11 @@ export class RedirectRules {
   private readonly cluster: ClusterRuntime
   private readonly commands: CommandTable
   private readonly db: Keyspace
-  private readonly keysUnderWay: ReadonlySet<Bytes>
 
-  constructor(deps: {
-    cluster: ClusterRuntime
-    commands: CommandTable
-    db: Keyspace
-    keysUnderWay: ReadonlySet<Bytes>
-  }) {
+  constructor(deps: { cluster: ClusterRuntime; commands: CommandTable; db: Keyspace }) {
     this.cluster = deps.cluster
     this.commands = deps.commands
     this.db = deps.db
-    this.keysUnderWay = deps.keysUnderWay
   }
 
   /** The text of a redirect or refusal; undefined if the request is served here. EXEC is routed by the keys of its queue. */
@@ -65,7 +58,7 @@ export class RedirectRules {
       isAsking: client.isAsking || requests.some(({ spec }) => spec.flags.includes('asking')),
       isMigrate: requests.some(({ spec }) => spec.name === 'migrate'),
       isShardPubsub: requests.some(({ spec }) => SHARD_PUBSUB.has(spec.name)),
-      hasKey: (key) => this.db.has(key) || this.keysUnderWay.has(key),
+      hasKey: (key) => this.db.has(key),
     })
     return route.kind === 'serve' ? undefined : route
   }

@@ -5,7 +5,11 @@
 export interface EncodingLimits {
   hashEntries: number
   hashValueBytes: number
+  /** Entries if positive; -1 to -5 stand for 4 KB to 64 KB. */
+  listSize: number
   setIntegers: number
+  setEntries: number
+  setValueBytes: number
   sortedSetEntries: number
   sortedSetValueBytes: number
   /** Per node of a stream; 0 means no limit. */
@@ -13,11 +17,14 @@ export interface EncodingLimits {
   streamNodeEntries: number
 }
 
-/** Redis 7.0's defaults (config.c). */
+/** Redis's defaults (config.c). */
 export const DEFAULT_ENCODING_LIMITS: Readonly<EncodingLimits> = {
   hashEntries: 512,
   hashValueBytes: 64,
+  listSize: -2,
   setIntegers: 512,
+  setEntries: 128,
+  setValueBytes: 64,
   sortedSetEntries: 128,
   sortedSetValueBytes: 64,
   streamNodeBytes: 4096,
@@ -28,7 +35,10 @@ export const DEFAULT_ENCODING_LIMITS: Readonly<EncodingLimits> = {
 export const NEVER_COMPACT: Readonly<EncodingLimits> = {
   hashEntries: 0,
   hashValueBytes: 0,
+  listSize: 0,
   setIntegers: 0,
+  setEntries: 0,
+  setValueBytes: 0,
   sortedSetEntries: 0,
   sortedSetValueBytes: 0,
   streamNodeBytes: 0,

@@ -28,13 +28,28 @@ export class HashFieldExpiry {
   private readonly db: HashDatabase
   private readonly clock: Clock
   private readonly observer: KeyspaceObserver
-  /** Keys of hashes that have fields with an expiry. Some of these keys may be gone by now. */
+  /** Keys of hashes that have fields with an expiry. */
   private readonly keys = new Set<Bytes>()
 
   constructor(db: HashDatabase, clock: Clock, observer: KeyspaceObserver) {
     this.db = db
     this.clock = clock
     this.observer = observer
+  }
+
+  /** How many hashes have fields with an expiry. */
+  get hashCount(): number {
+    return this.keys.size
+  }
+
+  /** The keys of those hashes. */
+  hashKeys(): Iterable<Bytes> {
+    return this.keys
+  }
+
+  /** Call when a key is gone, or has got a value without expiring fields. */
+  forget(key: Bytes): void {
+    if (this.keys.size > 0) this.keys.delete(key)
   }
 
   /** Remembers that the hash under this key has, or may have, fields with an expiry. */

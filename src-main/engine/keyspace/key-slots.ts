@@ -3,6 +3,7 @@ import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import type { Random } from '../ports/random.ts'
 import { exchangeElements } from './exchange.ts'
 import { KeyExpiries } from './key-expiries.ts'
+import { KeySizes } from './key-sizes.ts'
 import { KeySampler } from './key-sampler.ts'
 import { FULLEST, KeyTable } from './key-table.ts'
 import type { Value } from './value.ts'
@@ -33,6 +34,7 @@ export class KeySlots {
   /** The keys of each slot; undefined for an empty slot. */
   readonly keys = new Array<Set<Bytes> | undefined>(SLOT_COUNT).fill(undefined)
   readonly expiries = new KeyExpiries()
+  sizes = new KeySizes()
   /** A table is created with its first key, because most databases stay empty. */
   private readonly tables = new Array<KeyTable | undefined>(TABLE_COUNT).fill(undefined)
   private readonly samplers = { all: new KeySampler(this.keys), expiring: new KeySampler(this.expiries.bySlot) }
@@ -45,8 +47,10 @@ export class KeySlots {
   put(slot: number, key: Bytes, value: Value): boolean {
     const index = slot >> SLOTS_OF_TABLE_BITS
     const table = (this.tables[index] ??= new KeyTable(FULLEST - (FILL_SPREAD * index) / TABLE_COUNT))
-    const isNew = table.put(key, value)
-    if (!isNew) return false
+    const before = table.put(key, value)
+    if (before !== undefined) this.sizes.remove(before)
+    this.sizes.add(value)
+    if (before !== undefined) return false
     const keys = (this.keys[slot] ??= new Set())
     keys.add(key)
     this.count++
@@ -57,6 +61,7 @@ export class KeySlots {
   delete(slot: number, key: Bytes): Value | undefined {
     const value = this.tables[slot >> SLOTS_OF_TABLE_BITS]?.delete(key)
     if (value === undefined) return undefined
+    this.sizes.remove(value)
     const keys = this.keys[slot]!
     keys.delete(key)
     if (keys.size === 0) this.keys[slot] = undefined
@@ -110,6 +115,7 @@ export class KeySlots {
     exchangeElements(this.tables, other.tables)
     exchangeElements(this.keys, other.keys)
     this.expiries.swapWith(other.expiries)
+    ;[this.sizes, other.sizes] = [other.sizes, this.sizes]
     ;[this.count, other.count] = [other.count, this.count]
   }
 }

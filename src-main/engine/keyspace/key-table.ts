@@ -48,12 +48,15 @@ export class KeyTable {
     return place === NOWHERE ? undefined : this.pages[place >> PAGE_BITS]![(place & PAGE_MASK) + 1]
   }
 
-  /** Stores a value under a key; true if the key is new. */
-  put(key: Bytes, value: Value): boolean {
+  /** Stores a value under a key. Returns the value that it replaces, or undefined if the key is new. */
+  put(key: Bytes, value: Value): Value | undefined {
     const place = this.find(key)
-    if (place === NOWHERE) this.add(key, value)
-    else this.pages[place >> PAGE_BITS]![(place & PAGE_MASK) + 1] = value
-    return place === NOWHERE
+    if (place === NOWHERE) return void this.add(key, value)
+    const page = this.pages[place >> PAGE_BITS]!
+    const at = (place & PAGE_MASK) + 1
+    const before = page[at]
+    page[at] = value
+    return before
   }
 
   /** Removes a key. Returns its value, or undefined if there was no such key. */

@@ -161,14 +161,22 @@ export class Keyspace {
     } else if (!this.keepsUses) this.uses.overwritten(key, options?.isChange === true)
     if (!keepsExpiry) this.expiries.drop(slot, key)
     if (value instanceof HashValue && value.hasExpiringFields) this.fields.remember(key)
-    this.touched(key)
+    else this.fields.forget(key)
+    this.announce(key)
     if (isNew) this.notify('new', 'new', key)
   }
 
   /** Call after changing a value in place (a push, an HSET). Counts the change and tells the observer. */
   touched(key: Bytes): void {
+    const value = this.slots.get(keySlot(key), key)
+    if (typeof value === 'object') this.slots.sizes.changed(value)
+    if (value instanceof HashValue && !value.hasExpiringFields) this.fields.forget(key)
+    this.account?.changed(value)
+    this.announce(key)
+  }
+
+  private announce(key: Bytes): void {
     this.dirty++
-    this.account?.changed(this.slots.get(keySlot(key), key))
     this.observer.changed?.(key)
   }
 
@@ -190,7 +198,7 @@ export class Keyspace {
   delete(key: Bytes): boolean {
     if (this.peek(key) === undefined) return false
     this.remove(keySlot(key), key)
-    this.touched(key)
+    this.announce(key)
     return true
   }
 
@@ -204,7 +212,7 @@ export class Keyspace {
   /** Removes an existing key to free memory, even one that has expired and is only hidden. */
   evict(key: Bytes): void {
     this.remove(keySlot(key), key)
-    this.touched(key)
+    this.announce(key)
     this.notify('evicted', 'evicted', key)
   }
 
@@ -227,7 +235,7 @@ export class Keyspace {
       this.expiries.set(slot, key, atMs)
       if (this.isReplica && !this.seesExpired) this.expiries.own.add(key)
     }
-    this.touched(key)
+    this.announce(key)
   }
 
   /** Removes all keys of a slot. Returns how many there were (delKeysInSlot). */
@@ -242,7 +250,8 @@ export class Keyspace {
       this.account?.removed(key, value)
       this.uses.removed(key)
       this.forms.delete(key)
-      this.touched(key)
+      this.fields.forget(key)
+      this.announce(key)
     }
     return dropped
   }
@@ -305,7 +314,7 @@ export class Keyspace {
   /** Removes a key that has expired. */
   expire(slot: number, key: Bytes): void {
     this.remove(slot, key)
-    this.touched(key)
+    this.announce(key)
     this.notify('expired', 'expired', key)
     this.observer.expired(key)
   }
@@ -318,6 +327,7 @@ export class Keyspace {
       this.uses.removed(key)
     }
     this.scans.removed(slot, key)
+    this.fields.forget(key)
     this.forms.delete(key)
     this.expiries.drop(slot, key)
     if (this.slots.countIn(slot) === 0) this.emptySlot(slot)

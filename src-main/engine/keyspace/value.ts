@@ -2,8 +2,8 @@ import type { Bytes } from '../../shared/bytes.ts'
 import type { EncodingLimits } from './encoding-limits.ts'
 import { integerFromText } from './integer-text.ts'
 import type { HashValue } from './types/hash-value.ts'
-import { ListValue } from './types/list-value.ts'
-import { SetValue } from './types/set-value.ts'
+import type { ListValue } from './types/list-value.ts'
+import type { SetValue } from './types/set-value.ts'
 import { SortedSetValue } from './types/sorted-set-value.ts'
 import type { StreamValue } from './types/stream-value.ts'
 
@@ -29,8 +29,6 @@ export function stringEncoding(text: Bytes): 'int' | 'embstr' | 'raw' {
 /** Copies a value, so that changes to one don't affect the other. */
 export function copyValue(value: Value, limits: Readonly<EncodingLimits>): Value {
   if (typeof value === 'string') return value
-  if (value instanceof ListValue) return new ListValue(value.values())
-  if (value instanceof SetValue) return new SetValue(value.members, limits)
   if (value instanceof SortedSetValue) return new SortedSetValue(value.entries(), limits)
   return value.copy(limits)
 }

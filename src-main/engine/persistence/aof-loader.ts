@@ -94,7 +94,7 @@ class AofFileLoader {
     try {
       const first = chunks.next()
       if (first.done === true) return
-      const hasPreamble = first.value.latin1Slice(0, 5) === 'REDIS'
+      const hasPreamble = ['REDIS', 'VALKE'].includes(first.value.latin1Slice(0, 5))
       const { tail, bytes } = hasPreamble
         ? yield* this.loadPreamble(first.value, chunks)
         : { tail: first.value, bytes: 0 }

@@ -69,7 +69,7 @@ export class AofLog {
   /** Adds a command. `write` puts it into the file (feedAppendOnlyFile). */
   feed(dbIndex: number, args: readonly Bytes[]): void {
     if (this.deps.isTimed()) this.annotate()
-    if (dbIndex !== this.selectedDb) {
+    if (dbIndex !== this.selectedDb && dbIndex >= 0) {
       this.pending.appendRequest(['SELECT', String(dbIndex)])
       this.selectedDb = dbIndex
     }

@@ -60,6 +60,13 @@ export function* loadPieces(loader: DatasetLoader, pieces: Iterator<Buffer>): Ge
     if (next.done === true) loader.end()
     else loader.push(next.value)
   }
+  // The next save would replace the file with one that lacks these keys.
+  const { unsupported, unsupportedKeys } = loader.report
+  if (unsupported[0] !== undefined)
+    throw new RdbFormatError(
+      'unsupported',
+      `${unsupportedKeys} of its keys can't be held here; the first: '${unsupported[0].key}' (${unsupported[0].why})`,
+    )
 }
 
 /** Runs a load and passes its report to `onEnd`. */
@@ -73,6 +80,8 @@ export function* stepsOf(
 function refusal(error: unknown, atByte: number, { log }: RdbLoadingDeps): RdbLoadError {
   if (!(error instanceof RdbFormatError))
     return logged(log, `Fatal error loading the DB: ${systemReason(error)}. Exiting.`)
+  if (error.fault === 'unsupported')
+    return logged(log, `The RDB file is not loaded, and stays as it is: ${error.message}`)
   if (error.fault === 'truncated') log('warning', 'Short read or OOM loading DB. Unrecoverable error, aborting now.')
   if (error instanceof RdbChecksumError) log('warning', `${error.message}. Aborting now.`)
   const what =

@@ -319,6 +319,5 @@ export class RdbPersistence {
       'notice',
       `Done loading RDB, keys loaded: ${report.loadedKeys}, keys expired: ${report.expiredKeys}${skipped}.`,
     )
-    for (const { key, why } of report.unsupported) this.deps.log('warning', `Key '${key}' was not loaded: ${why}`)
   }
 }

@@ -10,3 +10,6 @@ export interface Clock {
   setTimeout(run: () => void, delayMs: number): Cancel
   setInterval(run: () => void, periodMs: number): Cancel
 }
+
+/** Timers take 31 bits of milliseconds. Node runs a longer one at once. */
+export const LONGEST_TIMER_MS = 0x7fffffff

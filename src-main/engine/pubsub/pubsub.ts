@@ -158,7 +158,11 @@ function deliver(clients: Iterable<Client>, parts: readonly Bytes[]): void {
     const written = client.reply.length
     client.reply.push(parts.length)
     client.reply.raw(body)
-    keepFromSilencing(client, written)
+    if (client.ownMessages === undefined) keepFromSilencing(client, written)
+    else {
+      client.ownMessages += client.reply.since(written)
+      client.reply.truncate(written)
+    }
     client.scheduleFlush()
   }
 }

@@ -5,6 +5,8 @@ import { RequestDecoder } from '../../resp/request-decoder.ts'
 export interface CommandStreamEvents {
   /** A command to run against a database. */
   apply(dbIndex: number, args: readonly Bytes[]): void
+  /** Throws if this command of a transaction can't be run at all. Then none of them is. */
+  check?(dbIndex: number, args: readonly Bytes[]): void
   /** The primary asks for our offset (REPLCONF GETACK). Everything before that question has already been passed to `applied`. */
   acknowledge(): void
   /** Bytes that have been fully applied. They count towards the offset and may be passed on to our replicas. */
@@ -65,10 +67,25 @@ export class CommandStream {
     else this.run(name, args)
   }
 
+  /** As in Redis, a command that fails only when it runs doesn't keep the others from running. */
   private execute(): void {
     const queued = this.transaction ?? []
     this.transaction = undefined
-    for (const args of queued) this.run(asciiLower(args[0]!), args)
+    let { dbIndex } = this
+    for (const args of queued) {
+      const name = asciiLower(args[0]!)
+      if (name === 'select') dbIndex = Number(args[1] ?? dbIndex)
+      else if (name !== 'replconf' && changesData(name, args)) this.events.check?.(dbIndex, args)
+    }
+    const failures: unknown[] = []
+    for (const args of queued) {
+      try {
+        this.run(asciiLower(args[0]!), args)
+      } catch (error) {
+        failures.push(error)
+      }
+    }
+    if (failures.length > 0) throw failures[0]
   }
 
   private run(name: Bytes, args: readonly Bytes[]): void {
@@ -77,7 +94,7 @@ export class CommandStream {
       if (asciiLower(args[1]) !== 'getack') return
       this.commit()
       this.events.acknowledge()
-    } else if (name !== 'ping' && !isAboutSlots(name, args)) this.events.apply(this.dbIndex, args)
+    } else if (changesData(name, args)) this.events.apply(this.dbIndex, args)
   }
 
   private commit(): void {
@@ -87,6 +104,10 @@ export class CommandStream {
     this.completeBytes = 0
     this.events.applied(bytes)
   }
+}
+
+function changesData(name: Bytes, args: readonly Bytes[]): boolean {
+  return name !== 'ping' && !isAboutSlots(name, args)
 }
 
 /**

@@ -28,6 +28,8 @@ export interface LoadOptions {
   readonly dropExpiredAtMs: number | undefined
   /** False skips the check of the checksum (rdbchecksum no). */
   readonly verifiesChecksum?: boolean
+  /** Keys of a database that we lack count as unsupported, and don't end the load. */
+  readonly skipsOtherDatabases?: boolean
   /** Called for each key that is left out because it has expired. */
   readonly onExpired?: ((dbIndex: number, key: Bytes) => void) | undefined
 }
@@ -133,8 +135,11 @@ export class DatasetLoader {
 
   private put({ dbIndex, key, value, expiresAtMs }: Extract<RdbItem, { kind: 'entry' }>): void {
     const database = this.options.databases[dbIndex]
-    if (database === undefined)
-      throw new RdbFormatError('corrupt', `the file holds database ${dbIndex}, of ${this.options.databases.length}`)
+    if (database === undefined) {
+      const why = `the file holds database ${dbIndex}, of ${this.options.databases.length}`
+      if (this.options.skipsOtherDatabases === true) return this.noteUnsupported(key, why)
+      throw new RdbFormatError('corrupt', why)
+    }
     const { dropExpiredAtMs } = this.options
     if (expiresAtMs !== undefined && dropExpiredAtMs !== undefined && expiresAtMs < dropExpiredAtMs) {
       this.report.expiredKeys++
@@ -165,6 +170,10 @@ export class DatasetLoader {
       if (this.report.empty.length < 10) this.report.empty.push(key)
       return
     }
+    this.noteUnsupported(key, why)
+  }
+
+  private noteUnsupported(key: Bytes, why: string): void {
     this.report.unsupportedKeys++
     if (this.report.unsupported.length < 100) this.report.unsupported.push({ key, why })
   }

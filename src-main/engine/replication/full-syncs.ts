@@ -1,3 +1,6 @@
+import { keySlot } from '../../shared/key-slot.ts'
+import type { HashValue } from '../keyspace/types/hash-value.ts'
+import { fieldExpiryCommands } from './field-expiry-commands.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { FullSync } from './full-sync.ts'
 import type { ReplicationHistory } from './history.ts'
@@ -18,6 +21,8 @@ export interface SyncedStream {
   /** Sends what this turn has added to the stream, so that the offset includes it. */
   flush(): void
   forgetSelectedDatabase(): void
+  /** Adds a command that stands for a part of the snapshot. Like the snapshot, it doesn't count against a replica's output limit. */
+  complete(dbIndex: number, args: readonly Bytes[]): void
   openCursor(offset: bigint): StreamCursor
   /** Whether the stream comes from a primary and is only passed on. */
   isRelay(): boolean
@@ -48,7 +53,7 @@ export class FullSyncs {
 
   /** Adds a replica that needs a snapshot. */
   accept(link: ReplicaLink): void {
-    if (this.sync?.attach(link) === true) return
+    if (this.sync?.attach(link) === true) return this.repeatFieldExpiries([link])
     // Wait for the end of the turn, so that replicas that arrive together share one snapshot.
     this.deps.soon(() => this.startWaiting())
   }
@@ -98,6 +103,29 @@ export class FullSyncs {
     this.deps.log('notice', `Starting BGSAVE for SYNC with target: ${isDiskless ? 'replicas sockets' : 'disk'}`)
     if (isDiskless) this.startStreamed(batch, first.facts)
     else this.startSaved(batch)
+    this.repeatFieldExpiries(batch)
+  }
+
+  /**
+   * The snapshot is of a version that Redis 7.0 reads, so real servers find no expiries of fields in it, and the handshake doesn't tell their
+   * version. They get the expiries as the first commands of the stream instead. For all other replicas these change nothing.
+   */
+  private repeatFieldExpiries(links: readonly ReplicaLink[]): void {
+    const { databases, log } = this.deps
+    const lacking = links.find(({ facts }) => !facts.readsFieldExpiries && !facts.wantsSnapshotOnly)
+    if (lacking === undefined || databases.every(({ fields }) => fields.hashCount === 0)) return
+    // What a replica passes on must be its primary's stream, byte for byte.
+    if (this.stream.isRelay())
+      return log(
+        'warning',
+        `Replica ${lacking.name} gets no expiries of hash fields with the snapshot: let it follow the primary itself`,
+      )
+    for (const [dbIndex, { fields, slots }] of databases.entries())
+      for (const key of fields.hashKeys()) {
+        const hash = slots.get(keySlot(key), key) as HashValue
+        for (const args of fieldExpiryCommands(key, hash, hash.expiringFields().keys()))
+          this.stream.complete(dbIndex, args)
+      }
   }
 
   private startStreamed(batch: readonly ReplicaLink[], { excludesData, excludesFunctions }: ReplicaFacts): void {

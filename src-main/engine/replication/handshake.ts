@@ -1,3 +1,4 @@
+import { FIELD_EXPIRIES } from './rdb/field-expiries.ts'
 import { asciiLower } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { FOLLOWED_VERSION } from '../version.ts'
@@ -15,6 +16,7 @@ export interface HandshakeFacts {
   readonly position: { readonly id: string; readonly nextOffset: bigint } | undefined
   /** Asks the other node to become our primary (FAILOVER). */
   readonly isFailover: boolean
+  readonly hasExpiringFields?: boolean
 }
 
 export type HandshakeOutcome =
@@ -25,7 +27,7 @@ export type HandshakeOutcome =
   /** `isPsyncRefused`: the handshake got as far as PSYNC, and the primary refused that. */
   | { readonly kind: 'failed'; readonly reason: string; readonly isPsyncRefused?: boolean }
 
-type Step = 'ping' | 'auth' | 'port' | 'ip' | 'capabilities' | 'version' | 'psync'
+type Step = 'ping' | 'auth' | 'port' | 'ip' | 'capabilities' | 'version' | 'field-expiries' | 'psync'
 
 const WAITING: HandshakeOutcome = { kind: 'waiting' }
 const FULL_RESYNC = /^\+FULLRESYNC ([0-9a-zA-Z]+) (\d{1,19})$/
@@ -36,6 +38,8 @@ const CONTINUE = /^\+CONTINUE(?: ([0-9a-zA-Z]+))?[ \t-\r]*$/
  * line and returns what to send next. It uses no socket and no clock. Source: replication.c, syncWithMaster.
  */
 export class Handshake {
+  /** Only asked if we have such fields. */
+  lacksFieldExpiries = false
   private readonly facts: HandshakeFacts
   private readonly pending: Step[]
 
@@ -64,6 +68,9 @@ export class Handshake {
       case 'version':
         // Old primaries don't know every option. That is no reason to give up.
         return this.proceed()
+      case 'field-expiries':
+        this.lacksFieldExpiries = line.startsWith('-ERR unknown command')
+        return this.proceed()
       case 'psync':
         return onPsyncReply(line)
       case undefined:
@@ -80,9 +87,11 @@ export class Handshake {
     if (password !== '') bytes += this.ask('auth', user === '' ? ['AUTH', password] : ['AUTH', user, password])
     bytes += this.ask('port', ['REPLCONF', 'listening-port', String(listeningPort)])
     if (announcedIp !== '') bytes += this.ask('ip', ['REPLCONF', 'ip-address', announcedIp])
-    bytes += this.ask('capabilities', ['REPLCONF', 'capa', 'eof', 'capa', 'psync2'])
+    bytes += this.ask('capabilities', ['REPLCONF', 'capa', 'eof', 'capa', 'psync2', 'capa', FIELD_EXPIRIES])
     // Valkey sends a format that a replica of this version can read. If we gave no version, it couldn't send hashes with expiring fields.
     bytes += this.ask('version', ['REPLCONF', 'version', FOLLOWED_VERSION])
+    // Without arguments it changes nothing, and its error tells whether the primary knows it.
+    if (this.facts.hasExpiringFields === true) bytes += this.ask('field-expiries', ['HPTTL'])
     return { kind: 'send', bytes }
   }
 

@@ -44,10 +44,11 @@ export class ReplicationHistory {
     this.forgetPrevious()
   }
 
-  /** On a promotion: takes a new id from here on. Under it, the dataset counts as correct, whatever it lacked before. */
+  /** On a promotion: takes a new id from here on. Under it, the dataset counts as correct. If it lacked something, nobody shares its past. */
   branchOff(): void {
+    if (this.flaw === undefined) this.continueUnder(this.random.hex(REPLICATION_ID_LENGTH))
+    else this.startAfresh()
     this.flaw = undefined
-    this.continueUnder(this.random.hex(REPLICATION_ID_LENGTH))
   }
 
   /** The primary continues the same stream under a new id (+CONTINUE <id>). */

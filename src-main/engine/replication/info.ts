@@ -41,6 +41,9 @@ function primaryLinkLines(replication: Replication, { clock, config }: InfoDeps)
     `master_sync_in_progress:${link.state === 'sync' ? 1 : 0}`,
     `slave_read_repl_offset:${replication.offset}`,
     `slave_repl_offset:${replication.offset}`,
+    // Always 0, because the stream comes after the snapshot, not beside it.
+    'replica_full_sync_buffer_size:0',
+    'replica_full_sync_buffer_peak:0',
     ...(link.state === 'sync' ? transferLines(link.transfer, secondsSince(link.lastInputAtMs)) : []),
     ...(link.isUp ? [] : [`master_link_down_since_seconds:${downSince}`]),
     // Tools that watch from outside, such as Sentinel, don't promote a replica with priority 0.

@@ -1,6 +1,8 @@
 import type { Bytes } from '../../shared/bytes.ts'
+import { greatest } from '../../shared/extremes.ts'
 import type { TakenSocket } from '../client/client.ts'
 import { LongBytes } from '../long-bytes.ts'
+import { ExemptSpans } from './exempt-spans.ts'
 import { FullSyncs } from './full-syncs.ts'
 import type { ReplicationHistory } from './history.ts'
 import { effectiveOutputLimit, type OutputLimit } from './output-limit.ts'
@@ -59,6 +61,7 @@ export class PrimaryFeed {
   private selectedDb = NO_DATABASE
   private emptySinceMs: number
   private limit: OutputLimit
+  private readonly exempt = new ExemptSpans()
   /** Starts at 1, so that the first PING comes a whole period after the start (replication_cron_loops). */
   private seconds = 1
   private readonly onAcknowledged: () => void
@@ -72,6 +75,11 @@ export class PrimaryFeed {
       replicas: () => this.replicas,
       flush: () => this.flush(),
       forgetSelectedDatabase: () => this.forgetSelectedDatabase(),
+      complete: (dbIndex, args) => {
+        const start = this.offset
+        this.propagate(dbIndex, args)
+        this.exempt.add(start, this.offset)
+      },
       openCursor: (offset) => this.backlog!.openCursor(offset),
       isRelay,
     })
@@ -238,6 +246,7 @@ export class PrimaryFeed {
     for (const link of this.links) if (link.state === 'waiting') link.send('\n')
     this.dropSilent(config.integer('repl-timeout') * 1000)
     this.dropOverLimit()
+    this.exempt.keep(greatest(this.replicas.map((link) => link.bufferedBytes)), this.history.offset)
     if (options.isPrimary) this.endIdleBacklog(config.integer('repl-backlog-ttl') * 1000)
     this.syncs.tick()
   }
@@ -336,7 +345,7 @@ export class PrimaryFeed {
 
   private dropOverLimit(): void {
     for (const link of [...this.links]) {
-      if (!link.exceeds(this.limit)) continue
+      if (!link.exceeds(this.limit, this.exempt.among(link.bufferedBytes, this.history.offset))) continue
       this.deps.log(
         'warning',
         `Client ${link.name} scheduled to be closed ASAP for overcoming of output buffer limits.`,

@@ -10,6 +10,8 @@ export class ReplicaFacts {
   understandsEofMark = false
   /** It understands `+CONTINUE <new replication id>`. */
   understandsPsync2 = false
+  /** It is a built-in node, and reads the expiries of fields from the snapshot (`FIELD_EXPIRIES`). */
+  readsFieldExpiries = false
   /** It wants a snapshot and no stream after it (redis-cli --rdb). */
   wantsSnapshotOnly = false
   /** It wants a snapshot without keys (redis-cli --functions-rdb). */

@@ -212,8 +212,8 @@ export class ReplicaLink {
     this.ackedAtMs = this.clock.monotonicMs()
   }
 
-  exceeds(limit: OutputLimit): boolean {
-    return this.guard.isExceeded(this.bufferedBytes, limit, this.clock.monotonicMs())
+  exceeds(limit: OutputLimit, exemptBytes: number): boolean {
+    return this.guard.isExceeded(this.bufferedBytes - exemptBytes, limit, this.clock.monotonicMs())
   }
 
   /** Closes the connection, either immediately or after everything has been sent (a snapshot without a stream after it). */

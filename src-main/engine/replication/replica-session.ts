@@ -6,6 +6,7 @@ import { ProtocolError } from '../../resp/request-decoder.ts'
 import type { Cancel } from '../ports/clock.ts'
 import { CommandStream } from './command-stream.ts'
 import type { LoadReport } from './dataset-loader.ts'
+import { FlawFile } from './flaw-file.ts'
 import { Handshake, type HandshakeOutcome } from './handshake.ts'
 import type { ReplicationHistory, StreamPosition } from './history.ts'
 import { RdbFormatError } from './rdb/rdb-format-error.ts'
@@ -13,7 +14,7 @@ import { streamDbOf } from './position-fields.ts'
 import type { ReplicationDeps } from './replication-deps.ts'
 import type { ReplicationPeer } from './replication-peer.ts'
 import { requestBytes } from '../../resp/request-bytes.ts'
-import { type IntakeWay, SnapshotIntake } from './snapshot-intake.ts'
+import { type IntakeEvents, type IntakeWay, SnapshotIntake } from './snapshot-intake.ts'
 import { SyncedOffset } from './synced-offset.ts'
 import { SyncPauses } from './sync-pauses.ts'
 
@@ -209,6 +210,7 @@ export class ReplicaSession {
       position:
         this.history.flaw === undefined ? { id: this.history.id, nextOffset: this.history.offset + 1n } : undefined,
       isFailover: this.asksForFailover,
+      hasExpiringFields: this.deps.databases.some(({ fields }) => fields.hashCount > 0),
     })
     socket.write(this.handshake.start(), 'latin1')
   }
@@ -266,6 +268,12 @@ export class ReplicaSession {
       this.target = { id: outcome.id, offset: outcome.offset }
       this.intake = this.openIntake()
       this.state = 'sync'
+    } else if (this.handshake?.lacksFieldExpiries === true && (outcome.id ?? this.history.id) !== this.history.id) {
+      this.history.startAfresh()
+      return this.lose(
+        'The new primary has dropped the expiries of hash fields. Asking for a full resynchronization.',
+        0,
+      )
     } else {
       this.deps.log('notice', 'Successful partial resynchronization with master.')
       this.events.continued(outcome.id)
@@ -286,15 +294,17 @@ export class ReplicaSession {
   }
 
   private openIntake(): SnapshotIntake {
-    return new SnapshotIntake(this.deps, {
+    const events: IntakeEvents = {
       loading: (way) => {
         if (way !== 'beside') this.history.flaw = "its primary's data is not here as a whole"
         this.events.loading(way)
       },
       loaded: (report, beside, rest) => this.finishLoading(report, beside, rest),
+      refused: (report) => this.loseTrack(describeUnsupported(report)),
       failed: (reason) => this.loseForAWhile(reason),
       hold: (isHeld) => this.hold(isHeld),
-    })
+    }
+    return new SnapshotIntake(this.deps, events, this.history.flaw !== undefined)
   }
 
   private hold(isHeld: boolean): void {
@@ -313,6 +323,7 @@ export class ReplicaSession {
     }
     this.events.loaded({ ...this.target!, selectedDb: streamDbOf(report.auxiliary) })
     if (report.unsupportedKeys > 0) return this.loseTrack(describeUnsupported(report))
+    new FlawFile(this.deps).remove()
     log('notice', 'MASTER <-> REPLICA sync: Finished with success')
     // The link broke while the rest was being loaded. The dataset is complete all the same.
     if (this.socket === undefined) return this.connect()
@@ -325,7 +336,8 @@ export class ReplicaSession {
   private follow(): void {
     const stream: CommandStream = new CommandStream(
       {
-        apply: (dbIndex, args) => this.apply(dbIndex, args),
+        apply: (dbIndex, args) => this.refuseIf(dbIndex, args, () => this.deps.applyFromPrimary(dbIndex, args)),
+        check: (dbIndex, args) => this.refuseIf(dbIndex, args, () => this.deps.whyUnknown?.(args)),
         acknowledge: () => this.acknowledge(),
         applied: (bytes) => {
           this.history.selectedDb = stream.selectedDb
@@ -344,10 +356,10 @@ export class ReplicaSession {
     this.events.linkChanged(true)
   }
 
-  private apply(dbIndex: number, args: readonly Bytes[]): void {
+  private refuseIf(dbIndex: number, args: readonly Bytes[], problemOf: () => string | undefined): void {
     if (this.deps.databases[dbIndex] === undefined)
       throw new ProtocolError(`The primary writes to database ${dbIndex}, of ${this.deps.databases.length} here.`)
-    const problem = this.deps.applyFromPrimary(dbIndex, args)
+    const problem = problemOf()
     if (problem !== undefined)
       throw new LostTrackError(`The primary's command '${args[0]}' cannot be followed: ${problem}`)
   }
@@ -364,6 +376,7 @@ export class ReplicaSession {
 
   /** Drops the connection and waits before the next try, because the same problem would come back at once. */
   private loseForAWhile(reason: string): void {
+    if (this.history.flaw !== undefined) new FlawFile(this.deps).write(this.history.flaw)
     const pauseMs = this.pauses.next()
     this.lose(`${reason.replace(/\.$/, '')}. Trying again in ${pauseMs / 1000} s.`, pauseMs)
   }
@@ -403,5 +416,5 @@ export class ReplicaSession {
 
 function describeUnsupported(report: LoadReport): string {
   const first = report.unsupported[0]
-  return `${report.unsupportedKeys} keys of the primary are missing here, because their types are not supported; the first: ${first?.key} (${first?.why})`
+  return `${report.unsupportedKeys} keys of the primary are missing here, because their types or databases are not supported; the first: ${first?.key} (${first?.why})`
 }

@@ -64,6 +64,8 @@ export interface ReplicationDeps {
    * dataset then no longer matches the primary's, returns the reason.
    */
   applyFromPrimary(dbIndex: number, args: readonly Bytes[]): string | undefined
+  /** Why a command of the primary can't be run here at all, by its name and its number of arguments. */
+  whyUnknown?(args: readonly Bytes[]): string | undefined
   /** Returns a function that tells whether the append-only file, as it is now, has reached the disk. Undefined if there is no such file. */
   syncMark?(): (() => boolean) | undefined
   /**

@@ -2,8 +2,8 @@ import type { Bytes } from '../../shared/bytes.ts'
 import type { TakenSocket } from '../client/client.ts'
 import type { LiveSetting } from '../config/config.ts'
 import type { Cancel } from '../ports/clock.ts'
-import { AckWaiters } from './ack-waiters.ts'
 import { CoordinatedFailover } from './coordinated-failover.ts'
+import { FlawFile } from './flaw-file.ts'
 import { ReplicationHistory, type StreamPosition } from './history.ts'
 import { type ContinuationRequest, PrimaryFeed } from './primary-feed.ts'
 import type { ReplicaFacts } from './replica-facts.ts'
@@ -26,7 +26,7 @@ export class Replication {
   readonly failover: CoordinatedFailover
   private readonly deps: ReplicationDeps
   private readonly feed: PrimaryFeed
-  private readonly waiters: AckWaiters
+  private readonly acknowledgementListeners = new Set<() => void>()
   private session: ReplicaSession | undefined
   private stopTicking: Cancel | undefined
   private loading = false
@@ -39,7 +39,6 @@ export class Replication {
     this.deps = deps
     this.goodReplicasWanted = deps.config.live('min-replicas-to-write')
     this.history = new ReplicationHistory(deps.random)
-    this.waiters = new AckWaiters(deps.clock, (offset) => this.feed.countAcknowledged(offset))
     this.feed = new PrimaryFeed(
       deps,
       this.history,
@@ -165,7 +164,6 @@ export class Replication {
     this.session.asksForFailover = options.asFailover === true
     this.deps.config.note('replicaof', `${host} ${port}`)
     this.setReplicaMode(true)
-    this.waiters.endAll()
     this.deps.log('notice', `Connecting to MASTER ${host}:${port}`)
     if (wasPrimary) this.deps.onRoleChange('replica')
     this.session.connect()
@@ -179,6 +177,7 @@ export class Replication {
     former.close()
     this.deps.config.note('replicaof', '')
     this.history.branchOff()
+    new FlawFile(this.deps).remove()
     // Replicas must learn the new id. They reconnect at once and continue where they were.
     this.feed.disconnectReplicas()
     this.feed.forgetSelectedDatabase()
@@ -212,7 +211,8 @@ export class Replication {
 
   /** Asks the replicas to acknowledge their offset now. A replica must not ask, because its stream is its primary's. */
   requestAcknowledgement(): void {
-    if (this.session === undefined) this.feed.requestAcknowledgement()
+    // In the pause of a failover, the replica waits for exactly our offset. It acknowledges each second anyway.
+    if (this.session === undefined && !this.isPaused) this.feed.requestAcknowledgement()
   }
 
   countAcknowledged(offset: bigint): number {
@@ -223,16 +223,11 @@ export class Replication {
     return this.feed.countSynced(offset)
   }
 
-  /** See {@link AckWaiters.add}. Also asks the replicas to acknowledge now. */
-  waitForReplicas(
-    offset: bigint,
-    wanted: number,
-    timeoutMs: number,
-    done: (acknowledged: number | undefined) => void,
-  ): () => void {
-    const stop = this.waiters.add(offset, wanted, timeoutMs, done)
-    this.feed.requestAcknowledgement()
-    return stop
+  /** Asks the replicas to acknowledge now, and calls `listener` after each acknowledgement until it is cancelled. */
+  watchAcknowledgements(listener: () => void): Cancel {
+    this.acknowledgementListeners.add(listener)
+    this.requestAcknowledgement()
+    return () => void this.acknowledgementListeners.delete(listener)
   }
 
   /** Gives the history a new id, as after DEBUG CHANGE-REPL-ID. */
@@ -260,6 +255,15 @@ export class Replication {
     this.feed.propagate(dbIndex, ['DEL', key])
   }
 
+  /** Call it at the start, before any data is loaded. Whoever starts a node as a primary has promoted it. */
+  recallFlaw({ isReplica }: { isReplica: boolean }): void {
+    const file = new FlawFile(this.deps)
+    if (!isReplica) return file.remove()
+    this.history.flaw = file.read()
+    if (this.history.flaw !== undefined)
+      this.deps.log('warning', `This replica still lacks data of its master: ${this.history.flaw}`)
+  }
+
   /**
    * Continues from the position at which a file was saved (loadDataFromDisk). A replica asks its primary to continue
    * from there. A primary lets replicas continue under the saved id if they are no further than that. `position` is
@@ -268,7 +272,7 @@ export class Replication {
   resumePosition(position: StreamPosition | undefined, options: { isReplica: boolean }): void {
     this.feed.flush()
     if (position === undefined) return this.feed.dropBacklog()
-    if (options.isReplica) return this.history.adopt(position)
+    if (options.isReplica) return this.history.flaw === undefined ? this.history.adopt(position) : undefined
     this.feed.keepBacklog()
     this.feed.shift(position.offset)
     this.history.resume(position)
@@ -284,7 +288,6 @@ export class Replication {
     this.stopTicking = undefined
     this.failover.close()
     this.session?.close()
-    this.waiters.endAll()
     this.feed.flush()
     this.feed.disconnectReplicas()
   }
@@ -321,7 +324,7 @@ export class Replication {
   }
 
   private onAcknowledged(): void {
-    this.waiters.check()
+    for (const listener of [...this.acknowledgementListeners]) listener()
     this.failover.check()
   }
 

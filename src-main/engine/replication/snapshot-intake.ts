@@ -2,12 +2,15 @@ import type { Keyspace } from '../keyspace/keyspace.ts'
 import { DatasetLoader, type LoadReport } from './dataset-loader.ts'
 import { keyDelayOf } from './key-delay.ts'
 import { PayloadReceiver } from './payload-receiver.ts'
+import { EXPIRING_HASH_RDB_VERSION } from './rdb/expiring-hash.ts'
 import { RdbFormatError } from './rdb/rdb-format-error.ts'
 import type { ReplicationDeps } from './replication-deps.ts'
 import { SnapshotSpool } from './snapshot-spool.ts'
 
 /** How much may have been received but not loaded. Beyond this, the primary must wait. */
 const MAX_PENDING_BYTES = 1024 * 1024
+
+const HEADER_BYTES = 'REDIS0012'.length
 
 /** How many pieces of a file are loaded in one turn, if they don't hold too many keys. */
 const CHUNKS_PER_TURN = 4
@@ -16,7 +19,7 @@ const CHUNKS_PER_TURN = 4
  * How a snapshot gets from the socket into the databases (repl-diskless-load).
  * - `file`: into a file first. Our own data is served until the file is complete, and is then replaced.
  * - `empty`: straight into our databases, which hold nothing.
- * - `beside`: straight into other databases, which replace ours at the end.
+ * - `beside`: straight into other databases, which replace ours at the end. Also where we may be unable to load all of it.
  */
 export type IntakeWay = 'file' | 'empty' | 'beside'
 
@@ -25,6 +28,8 @@ export interface IntakeEvents {
   loading(way: IntakeWay): void
   /** Everything has been loaded, into `beside` if that was the way. `rest` is what followed the payload. */
   loaded(report: LoadReport, beside: readonly Keyspace[] | undefined, rest: Buffer): void
+  /** It has keys that we can't hold, of which we may have earlier values. So it has replaced nothing. */
+  refused(report: LoadReport): void
   /** The snapshot can't be loaded. `reason` is for the log. */
   failed(reason: string): void
   /** The primary must stop sending for now (true), or may go on (false). */
@@ -35,6 +40,7 @@ export interface IntakeEvents {
 export class SnapshotIntake {
   private readonly deps: ReplicationDeps
   private readonly events: IntakeEvents
+  private readonly mayBeUnloadable: boolean
   private readonly receiver = new PayloadReceiver({
     begin: (totalBytes) => this.begin(totalBytes),
     bytes: (chunk) => this.take(chunk),
@@ -44,6 +50,8 @@ export class SnapshotIntake {
   private fileChunks: Iterator<Buffer> | undefined
   private beside: readonly Keyspace[] | undefined
   private loader: DatasetLoader | undefined
+  /** The first bytes, until they hold the header. */
+  private start: Buffer | undefined = Buffer.alloc(0)
   private isLoaded = false
   /** What followed the payload. Undefined until the payload is complete. */
   private rest: Buffer | undefined
@@ -51,7 +59,9 @@ export class SnapshotIntake {
   private isScheduled = false
   private isOver = false
 
-  constructor(deps: ReplicationDeps, events: IntakeEvents) {
+  /** @param mayBeUnloadable the primary has sent something that we could not follow, so our data and our file stay until its snapshot has loaded */
+  constructor(deps: ReplicationDeps, events: IntakeEvents, mayBeUnloadable: boolean) {
+    this.mayBeUnloadable = mayBeUnloadable
     this.deps = deps
     this.events = events
   }
@@ -86,8 +96,7 @@ export class SnapshotIntake {
     if (rest === undefined || this.isOver) return
     this.rest = rest
     this.hold(true)
-    if (this.spool !== undefined)
-      this.spool.complete(this.deps.config.get('dbfilename'), (error) => this.loadFile(error))
+    if (this.way === 'file') this.spool?.complete(this.deps.config.get('dbfilename'), (error) => this.loadFile(error))
     else this.endStreaming()
   }
 
@@ -101,11 +110,13 @@ export class SnapshotIntake {
 
   /** Called with the header. The way depends on the configuration and on what the databases hold at this moment (useDisklessLoad). */
   private begin(totalBytes: number | undefined): void {
-    this.way = this.chooseWay()
+    const usualWay = this.chooseWay()
+    this.way = this.mayBeUnloadable && this.hasKeys ? 'beside' : usualWay
     const target = this.way === 'file' ? 'to disk' : 'to parser'
     const what = totalBytes === undefined ? 'streamed RDB from master with EOF' : `${totalBytes} bytes from master`
     this.deps.log('notice', `MASTER <-> REPLICA sync: receiving ${what} ${target}`)
-    if (this.way !== 'file') return this.startLoading()
+    if (this.way !== 'file') this.startLoading()
+    if (usualWay !== 'file') return
     try {
       this.spool = new SnapshotSpool(
         this.deps.disk,
@@ -116,16 +127,34 @@ export class SnapshotIntake {
     }
   }
 
+  private get hasKeys(): boolean {
+    return this.deps.databases.some(({ size }) => size > 0)
+  }
+
   private chooseWay(): IntakeWay {
     const setting = this.deps.config.get('repl-diskless-load')
     if (setting === 'swapdb') return 'beside'
-    return setting === 'on-empty-db' && this.deps.databases.every(({ size }) => size === 0) ? 'empty' : 'file'
+    return setting === 'on-empty-db' && !this.hasKeys ? 'empty' : 'file'
   }
 
   private take(chunk: Buffer): void {
     if (this.isOver) return
-    if (this.spool !== undefined) return this.write(this.spool, chunk)
+    if (this.spool !== undefined) this.write(this.spool, chunk)
+    if (this.way === 'file') return this.readHeader(chunk)
     this.loader?.push(chunk)
+    this.wake()
+  }
+
+  /** A newer server may have given one of our keys a form that we can't hold. */
+  private readHeader(chunk: Buffer): void {
+    if (this.start === undefined || this.isOver) return
+    const start = Buffer.concat([this.start, chunk])
+    this.start = start.length < HEADER_BYTES ? start : undefined
+    const version = Number(/^[A-Z]+(\d+)$/.exec(start.toString('latin1', 0, HEADER_BYTES))?.[1])
+    if (this.start !== undefined || !(version > EXPIRING_HASH_RDB_VERSION) || !this.hasKeys) return
+    this.way = 'beside'
+    this.startLoading()
+    this.loader!.push(start)
     this.wake()
   }
 
@@ -163,6 +192,7 @@ export class SnapshotIntake {
     this.loader = new DatasetLoader(undefined, {
       databases: this.beside ?? this.deps.databases,
       dropExpiredAtMs: undefined,
+      skipsOtherDatabases: true,
     })
   }
 
@@ -184,7 +214,9 @@ export class SnapshotIntake {
     if (loader === undefined || this.isOver || this.isLoaded) return
     const delay = keyDelayOf(this.deps.config.integer('key-load-delay'))
     try {
-      if (this.stepFed(loader, delay?.keys)) return this.endLoading(loader)
+      // Only keys are delayed, so that a snapshot without any is loaded in one turn.
+      do if (this.stepFed(loader, delay?.keys)) return this.endLoading(loader)
+      while (delay !== undefined && loader.report.loadedKeys === 0 && !loader.isStarved)
     } catch (error) {
       if (!(error instanceof RdbFormatError)) throw error
       return this.failLoading(error.message)
@@ -221,14 +253,28 @@ export class SnapshotIntake {
   private succeed(): void {
     const { loader, beside, rest } = this
     const { report } = loader!
+    if (this.way === 'beside' && report.unsupportedKeys > 0 && this.hasKeys) {
+      this.finish()
+      return this.events.refused(report)
+    }
     try {
       this.deps.functions?.replace(report.functions)
     } catch (error) {
       return this.failLoading(`the library cannot be loaded: ${messageOf(error)}`)
     }
+    if (this.way === 'beside' && report.unsupportedKeys === 0) this.keepFile()
     this.removeFileUnlessKept()
     this.finish()
     this.events.loaded(report, beside, rest!)
+  }
+
+  private keepFile(): void {
+    const error = this.spool?.completeNow(this.deps.config.get('dbfilename'))
+    if (error !== undefined)
+      this.deps.log(
+        'warning',
+        `Failed trying to rename the temp DB in MASTER <-> REPLICA synchronization: ${error.message}`,
+      )
   }
 
   private failLoading(reason: string): void {
@@ -255,7 +301,7 @@ export class SnapshotIntake {
   /** rdb-del-sync-files: a node that keeps nothing on disk must not keep its primary's data either. */
   private removeFileUnlessKept(): void {
     const { config, disk, saves } = this.deps
-    if (this.way !== 'file' || !config.boolean('rdb-del-sync-files') || !saves.keepsNothing) return
+    if (this.spool === undefined || !config.boolean('rdb-del-sync-files') || !saves.keepsNothing) return
     this.deps.log('notice', 'Removing the RDB file obtained from the master. This replica has persistence disabled')
     disk.remove(config.get('dbfilename'))
   }

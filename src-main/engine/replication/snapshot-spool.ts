@@ -38,6 +38,18 @@ export class SnapshotSpool {
     })
   }
 
+  /** The same before anything else happens. */
+  completeNow(path: string): Error | undefined {
+    try {
+      this.file.sync()
+    } catch (error) {
+      return asError(error)
+    }
+    this.isDone = true
+    this.file.close()
+    return this.rename(path)
+  }
+
   /** Gives up, at any time. A file that has already been renamed stays. */
   discard(): void {
     if (this.isDone) return
@@ -51,7 +63,11 @@ export class SnapshotSpool {
       this.disk.rename(this.draftPath, path)
       return undefined
     } catch (error) {
-      return error instanceof Error ? error : new Error(String(error))
+      return asError(error)
     }
   }
+}
+
+function asError(error: unknown): Error {
+  return error instanceof Error ? error : new Error(String(error))
 }

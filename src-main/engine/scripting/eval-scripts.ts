@@ -1,3 +1,4 @@
+import { REGISTRY } from './lua/lua-exports.ts'
 import { asciiLower } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { Client } from '../client/client.ts'
@@ -16,6 +17,9 @@ export const NO_SCRIPT = 'NOSCRIPT No matching script. Please use EVAL.'
 export const SHA_LENGTH = 40
 /** Scripts up to this length are also cached by their text, which saves hashing it. */
 const REMEMBERED_TEXT_BYTES = 16 * 1024
+
+/** So many scripts that only EVAL has brought are kept (LRU_LIST_LENGTH). Those of SCRIPT LOAD are all kept. */
+const MOST_EVAL_SCRIPTS = 500
 
 interface CachedScript {
   readonly sha: string
@@ -44,6 +48,8 @@ export class EvalScripts {
   private readonly host: ScriptHost
   private readonly bySha = new Map<string, CachedScript>()
   private readonly byText = new Map<Bytes, CachedScript>()
+  /** The scripts that may be evicted, the least recently used first. */
+  private readonly evictable = new Set<CachedScript>()
 
   constructor(node: ScriptingNode, commands: ScriptCommands) {
     this.node = node
@@ -72,12 +78,15 @@ export class EvalScripts {
 
   /** Caches a script and returns its SHA-1. @throws ReplyError if it doesn't compile. */
   load(body: Bytes): string {
-    return this.loaded(body).sha
+    const script = this.loaded(body)
+    this.evictable.delete(script)
+    return script.sha
   }
 
   flush(): void {
     this.bySha.clear()
     this.byText.clear()
+    this.evictable.clear()
     this.host.discard()
   }
 
@@ -92,8 +101,9 @@ export class EvalScripts {
    * @throws ReplyError if there is no such script, it doesn't compile, or it may not run here.
    */
   evaluate(caller: Client, { command, script: text, isSha, isReadOnlyCommand, keys, argv }: Evaluation): void {
-    const script = isSha ? this.bySha.get(asciiLower(text)) : this.loaded(text)
+    const script = isSha ? this.bySha.get(asciiLower(text)) : this.loadedByEval(text)
     if (script === undefined) throw new ReplyError(NO_SCRIPT)
+    if (this.evictable.delete(script)) this.evictable.add(script)
     const run = prepareRun(this.node, {
       caller,
       name: script.sha,
@@ -108,6 +118,23 @@ export class EvalScripts {
       sandbox.lua.pushRef(sandbox.lua.main, script.ref)
       return 0
     })
+  }
+
+  private loadedByEval(body: Bytes): CachedScript {
+    const countBefore = this.bySha.size
+    const script = this.loaded(body)
+    if (this.bySha.size > countBefore) this.evictable.add(script)
+    if (this.evictable.size > MOST_EVAL_SCRIPTS) this.evict(this.evictable.values().next().value!)
+    return script
+  }
+
+  private evict(script: CachedScript): void {
+    this.evictable.delete(script)
+    this.bySha.delete(script.sha)
+    this.byText.delete(script.body)
+    this.node.stats.evictedScripts++
+    const { sandbox, generation } = this.host.current()
+    if (script.generation === generation) sandbox.lua.api.luaL_unref(sandbox.lua.main, REGISTRY, script.ref)
   }
 
   private loaded(body: Bytes): CachedScript {

@@ -26,9 +26,9 @@ export type RestorePolicy = 'append' | 'replace' | 'flush'
 export class FunctionLibraries {
   private readonly node: ScriptingNode
   private readonly machine: FunctionMachine
-  private libraries = new Map<Bytes, Library>()
+  private readonly libraries = new Map<Bytes, Library>()
   /** All functions of all libraries, by {@link foldedName}. */
-  private functions = new Map<Bytes, ScriptFunction>()
+  private readonly functions = new Map<Bytes, ScriptFunction>()
   private generation = 0
 
   constructor(node: ScriptingNode, commands: ScriptCommands) {
@@ -63,18 +63,14 @@ export class FunctionLibraries {
     const name = libraryName(source)
     if (this.libraries.has(name) && !mayReplace) throw new ReplyError(`ERR Library '${name}' already exists`)
     this.reloadIfLost()
-    const others = new Map(this.libraries)
-    others.delete(name)
-    this.adoptLoaded([[name, source]], (loaded) => new Map([...others, ...loaded]))
+    this.adoptLoaded([[name, source]], () => [name])
     return name
   }
 
   delete(name: Bytes): void {
     if (!this.libraries.has(name)) throw new ReplyError('ERR Library not found')
     this.reloadIfLost()
-    const kept = new Map(this.libraries)
-    kept.delete(name)
-    this.adopt(kept)
+    this.adopt([], [name])
   }
 
   flush(): void {
@@ -87,12 +83,10 @@ export class FunctionLibraries {
   restore(sources: readonly Bytes[], policy: RestorePolicy): void {
     this.reloadIfLost()
     this.adoptLoaded(namedSources(sources), (added) => {
-      const kept = policy === 'flush' ? new Map<Bytes, Library>() : new Map(this.libraries)
-      for (const [name, library] of added) {
-        if (kept.has(name) && policy !== 'replace') throw new ReplyError(`ERR Library ${name} already exists`)
-        kept.set(name, library)
-      }
-      return kept
+      if (policy === 'flush') return [...this.libraries.keys()]
+      const known = added.find((name) => this.libraries.has(name))
+      if (known !== undefined && policy === 'append') throw new ReplyError(`ERR Library ${known} already exists`)
+      return added
     })
   }
 
@@ -137,39 +131,43 @@ export class FunctionLibraries {
   }
 
   /**
-   * Loads libraries and makes the node's what `choose` returns, given the loaded ones.
+   * Loads libraries and adds them. Given their names, `replacedBy` returns the names of the libraries that they replace.
    * @throws ReplyError if one of them is refused; the machine then keeps nothing of them.
    */
   private adoptLoaded(
     sources: Iterable<readonly [name: Bytes, source: Bytes]>,
-    choose: (loaded: Map<Bytes, Library>) => Map<Bytes, Library>,
+    replacedBy: (names: readonly Bytes[]) => readonly Bytes[],
   ): void {
     const loaded = new Map<Bytes, Library>()
     const { generation } = this.machine
     try {
       for (const [name, source] of sources)
         loaded.set(name, { name, source, functions: this.machine.load(source.slice(source.indexOf('\n'))) })
-      this.adopt(choose(loaded))
+      this.adopt([...loaded.values()], replacedBy([...loaded.keys()]))
     } catch (error) {
       for (const { functions } of loaded.values()) this.machine.release(functions.values(), generation)
       throw error
     }
   }
 
-  /** Makes these the node's libraries. @throws ReplyError if two of them have a function of the same name. */
-  private adopt(libraries: Map<Bytes, Library>): void {
-    const functions = new Map<Bytes, ScriptFunction>()
-    for (const library of libraries.values()) {
-      for (const [name, found] of library.functions) {
-        if (functions.has(foldedName(name))) throw new ReplyError(`ERR Function ${name} already exists`)
-        functions.set(foldedName(name), found)
-      }
+  /** Removes libraries and adds others. @throws ReplyError if two functions would have the same name; nothing has changed then. */
+  private adopt(added: readonly Library[], removedNames: readonly Bytes[]): void {
+    const removed = removedNames.flatMap((name) => this.libraries.get(name) ?? [])
+    const freed = new Set(removed.flatMap(({ functions }) => [...functions.keys()].map(foldedName)))
+    const taken = new Map<Bytes, ScriptFunction>()
+    for (const [name, found] of added.flatMap(({ functions }) => [...functions])) {
+      const folded = foldedName(name)
+      if (taken.has(folded) || (this.functions.has(folded) && !freed.has(folded)))
+        throw new ReplyError(`ERR Function ${name} already exists`)
+      taken.set(folded, found)
     }
-    const kept = new Set(libraries.values())
-    for (const old of this.libraries.values())
-      if (!kept.has(old)) this.machine.release(old.functions.values(), this.generation)
-    this.libraries = libraries
-    this.functions = functions
+    for (const { name, functions } of removed) {
+      this.libraries.delete(name)
+      this.machine.release(functions.values(), this.generation)
+    }
+    for (const name of freed) this.functions.delete(name)
+    for (const library of added) this.libraries.set(library.name, library)
+    for (const [name, found] of taken) this.functions.set(name, found)
     this.generation = this.machine.generation
   }
 
@@ -178,7 +176,7 @@ export class FunctionLibraries {
     if (this.libraries.size === 0 || this.generation === this.machine.generation) return
     this.adoptLoaded(
       [...this.libraries.values()].map(({ name, source }) => [name, source]),
-      (reloaded) => reloaded,
+      (names) => names,
     )
   }
 }

@@ -33,7 +33,7 @@ export function guardTableLibrary(lua: LuaMachine, locked: LockedTables): void {
 }
 
 /** Replaces a C function in the table on top of the stack by a guarded version. */
-function guard(lua: LuaMachine, name: string, before: Guard): void {
+export function guard(lua: LuaMachine, name: string, before: Guard): void {
   const { api, main } = lua
   api.lua_getfield(main, -1, lua.cstring(name))
   const native = api.lua_tocfunction(main, -1)

@@ -1,6 +1,6 @@
 /**
  * A number as C's printf prints it with `%.<precision>g`: in plain or exponent form, whichever is shorter, without trailing zeros. Lua 5.1 shows
- * numbers with 14 digits; Redis uses 17 for numbers that become arguments of commands (luaArgsToRedisArgv).
+ * numbers with 14 digits; ZSCAN uses 17.
  */
 export function generalNumberText(value: number, precision: number): string {
   if (Number.isInteger(value) && Math.abs(value) < 1e14 && precision >= 14 && !Object.is(value, -0))

@@ -8,7 +8,7 @@ import { REDIS_VERSION } from '../version.ts'
 import { LUA, type LuaThread } from './lua/lua-exports.ts'
 import type { LuaMachine } from './lua/lua-machine.ts'
 import type { LuaTable } from './lua/lua-table.ts'
-import { generalNumberText } from './number-text.ts'
+import { formatDouble } from '../../resp/double.ts'
 import { pushError, pushReply } from './reply-to-lua.ts'
 import type { ScriptCommands } from './script-commands.ts'
 import type { ScriptRun } from './script-run.ts'
@@ -125,9 +125,7 @@ function commandArguments(lua: LuaMachine, thread: LuaThread): Bytes[] | string 
   const args: Bytes[] = []
   for (let i = 1; i <= count; i++) {
     const arg =
-      api.lua_type(thread, i) === LUA.number
-        ? generalNumberText(api.lua_tonumber(thread, i), 17)
-        : lua.toBytes(thread, i)
+      api.lua_type(thread, i) === LUA.number ? argumentText(api.lua_tonumber(thread, i)) : lua.toBytes(thread, i)
     if (arg === undefined) break
     args.push(arg)
   }
@@ -174,7 +172,7 @@ function setReplication(host: RedisApiHost, thread: LuaThread): number {
     run,
   } = host
   if (run === undefined) return raise(host, thread, 'redis.set_repl can only be called inside a script invocation')
-  if (api.lua_gettop(thread) !== 1) raise(host, thread, 'redis.set_repl() requires two arguments.')
+  if (api.lua_gettop(thread) !== 1) raise(host, thread, 'redis.set_repl() requires one argument.')
   const flags = Math.trunc(api.lua_tonumber(thread, 1))
   if ((flags & ~REPLICATION.all) !== 0)
     raise(host, thread, 'Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.')
@@ -201,9 +199,14 @@ function log(host: RedisApiHost, thread: LuaThread): number {
   if (count < 2) raise(host, thread, 'redis.log() requires two arguments or more.')
   if (lua.api.lua_isnumber(thread, 1) === 0) raise(host, thread, 'First argument must be a number (log level).')
   const level = LOG_LEVELS[Math.trunc(lua.api.lua_tonumber(thread, 1))]
-  if (level === undefined) return raise(host, thread, 'Invalid debug level.')
+  if (level === undefined) return raise(host, thread, 'Invalid log level.')
   const words: Bytes[] = []
   for (let i = 2; i <= count; i++) words.push(lua.toBytes(thread, i) ?? '')
   node.log(level, words.join(' '))
   return 0
+}
+
+/** Minus zero becomes 0. NaN is negative, as 0/0 is on the machines that Redis runs on (luaArgsToRedisArgv). */
+function argumentText(value: number): Bytes {
+  return Number.isNaN(value) ? '-nan' : formatDouble(value + 0)
 }

@@ -6,6 +6,7 @@ import { openCmsgpack } from './libraries/cmsgpack.ts'
 import { openMath } from './libraries/math.ts'
 import { openStruct } from './libraries/struct.ts'
 import { LockedTables } from './locked-tables.ts'
+import { widenIntegers } from './long-integers.ts'
 import { GLOBALS, type LuaThread } from './lua/lua-exports.ts'
 import { LuaMachine, MachineLost } from './lua/lua-machine.ts'
 import type { LuaTable } from './lua/lua-table.ts'
@@ -16,6 +17,8 @@ const STEPS_BETWEEN_CHECKS = 1000
 const SLICE_MS = 5
 /** How far past its time limit a script may run if it can't pause: inside a function of the host, or inside EXEC. */
 const UNBROKEN_LIMIT_MS = 5000
+/** The same once it has written. Ending it then leaves its work half done, which is only better than a node that never answers again. */
+const WRITER_LIMIT_MS = 600_000
 /** A machine that has reserved more than this is replaced after the script, because its memory never shrinks. */
 const KEPT_MEMORY_BYTES = 64 * 1024 * 1024
 /**
@@ -51,6 +54,7 @@ export class Sandbox {
   private pausedMs = 0
   private mayPause = false
   private unbrokenLimitMs = UNBROKEN_LIMIT_MS
+  private mustFinish = (): boolean => false
   private endedBy: string | undefined
   private unchecked = 0
 
@@ -69,15 +73,22 @@ export class Sandbox {
   /**
    * Starts the time limit of a script.
    * @param mayPause whether the script may be suspended past its time limit, while others are served.
+   * @param mustFinish whether it has come so far that ending it would do harm.
    * @param limitMs ends the script after this time, instead of the configured limit.
    */
   startClock({
     mayPause = false,
     limitMs,
-  }: { readonly mayPause?: boolean; readonly limitMs?: number | undefined } = {}): void {
+    mustFinish = () => false,
+  }: {
+    readonly mayPause?: boolean
+    readonly mustFinish?: () => boolean
+    readonly limitMs?: number | undefined
+  } = {}): void {
     this.deadlineMs = this.deps.clock.monotonicMs() + (limitMs ?? this.deps.timeLimitMs())
     this.pausedMs = this.deadlineMs
     this.unbrokenLimitMs = limitMs === undefined ? UNBROKEN_LIMIT_MS : 0
+    this.mustFinish = mustFinish
     this.mayPause = mayPause && this.lua.canSuspend
   }
 
@@ -138,8 +149,9 @@ export class Sandbox {
   private requireTime(nowMs: number): void {
     if (this.endedBy !== undefined) throw new MachineLost(this.endedBy)
     if (nowMs - this.pausedMs <= this.unbrokenLimitMs || nowMs <= this.deadlineMs) return
+    if (this.mustFinish() && nowMs - this.pausedMs <= WRITER_LIMIT_MS) return
     throw new ScriptOverdue(
-      `Script ran for ${UNBROKEN_LIMIT_MS} milliseconds past the ${this.deps.timeLimitMs()} of busy-reply-threshold without making way, and was ended.`,
+      `Script ran for ${this.mustFinish() ? WRITER_LIMIT_MS : UNBROKEN_LIMIT_MS} milliseconds past the ${this.deps.timeLimitMs()} of busy-reply-threshold without making way, and was ended.`,
     )
   }
 
@@ -158,12 +170,14 @@ export class Sandbox {
     }
     guardBaseLibrary(lua, this.locked)
     guardTableLibrary(lua, this.locked)
+    widenIntegers(lua)
     this.extend('math', openMath(lua))
     this.define('bit', openBit(lua))
     this.define('struct', openStruct(lua))
     pushCjson(this)
     lua.setField(main, GLOBALS, 'cjson')
     this.define('cmsgpack', openCmsgpack(this))
+    this.define('os', { clock: (thread) => this.pushSeconds(thread) })
     this.define('redis', redis)
     for (const name of REMOVED) {
       api.lua_pushnil(main)
@@ -171,6 +185,12 @@ export class Sandbox {
     }
     api.lua_pushvalue(main, GLOBALS)
     return lua.ref(main)
+  }
+
+  /** `os.clock`, which is good for differences only. */
+  private pushSeconds(thread: LuaThread): number {
+    this.lua.api.lua_pushnumber(thread, this.deps.clock.monotonicMs() / 1000)
+    return 1
   }
 
   private define(name: string, fields: LuaTable): void {

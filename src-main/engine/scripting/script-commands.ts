@@ -1,3 +1,4 @@
+import type { Redirection } from '../cluster/route.ts'
 import { loggedDenial, scriptRefusalText } from '../acl/refusals.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { AnyCommand, CommandFlag } from '../commands/any-command.ts'
@@ -135,12 +136,7 @@ export class ScriptCommands {
   private requireLocalKeys(run: ScriptRun, client: Client, spec: AnyCommand, args: readonly Bytes[]): void {
     if (this.node.cluster === undefined || run.caller.isPrimaryStream) return
     const route = this.node.routeOf(client, spec, args)
-    if (route?.kind === 'clusterdown' && route.why === 'writes') {
-      throw new ReplyError('Script attempted to execute a write command while the cluster is down and readonly')
-    }
-    if (route?.kind === 'clusterdown' && route.why === 'state')
-      throw new ReplyError('Script attempted to execute a command while the cluster is down')
-    if (route !== undefined) throw new ReplyError('Script attempted to access a non local key in a cluster node')
+    if (route !== undefined) throw new ReplyError(routeRefusal(route, this.node.commands.fullName(spec)))
     if (!run.allowsCrossSlot) this.requireOneSlot(run, spec, args)
   }
 
@@ -157,4 +153,19 @@ export class ScriptCommands {
     this.client = undefined
     throw new ReplyError('This Redis command is not allowed from script')
   }
+}
+
+const WHILE_DOWN = {
+  writes: 'Script attempted to execute a write command while the cluster is down and readonly',
+  state: 'Script attempted to execute a command while the cluster is down',
+  unbound: 'Script attempted to access a slot not served',
+} as const
+
+function routeRefusal(route: Redirection, fullName: string): string {
+  if (route.kind === 'clusterdown') return WHILE_DOWN[route.why]
+  if (route.kind === 'crossslot')
+    return `Command '${fullName}' in script attempted to access keys that don't hash to the same slot`
+  if (route.kind === 'tryagain')
+    return `Unable to execute command '${fullName}' in script because undeclared keys were accessed during rehashing of the slot`
+  return 'Script attempted to access a non local key in a cluster node'
 }

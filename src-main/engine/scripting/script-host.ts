@@ -110,7 +110,7 @@ export class ScriptHost implements RedisApiHost {
     const call = this.begin(sandbox, run, push)
     if (call instanceof Error) return settle(call)
     if (call.state !== 'suspended') return settle(call.state)
-    const resume = run.caller.suspend()
+    const resume = run.caller.suspend({ isAtomic: true })
     void call.ended.then((state) => {
       const { busy } = this.commands
       const errorsBefore = this.node.stats.errorReplies
@@ -138,7 +138,10 @@ export class ScriptHost implements RedisApiHost {
   /** Starts the call. Returns an error if there is no room for the arguments. */
   private begin(sandbox: Sandbox, run: ScriptRun, push: (sandbox: Sandbox) => number): SuspendableCall | Error {
     const { lua } = sandbox
-    sandbox.startClock({ mayPause: !this.node.isInTransaction && !run.caller.isPrimaryStream })
+    sandbox.startClock({
+      mayPause: !this.node.isInTransaction && !run.caller.isPrimaryStream,
+      mustFinish: () => run.hasWritten || run.caller.isPrimaryStream,
+    })
     this.commands.begin(run)
     this.node.datasetClock.hold(run.caller.context.nowMs)
     lua.pushRef(lua.main, this.errorHandler)

@@ -2,6 +2,7 @@ import { asciiTrimEnd } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { Client } from '../client/client.ts'
 import { Keyspace } from '../keyspace/keyspace.ts'
+import { portableRestore } from '../replication/portable-restore.ts'
 import { ReplyError } from '../reply-error.ts'
 import type { MigratingNode } from './migrating-node.ts'
 import { restoreArguments } from './slot-sender.ts'
@@ -61,7 +62,7 @@ export class StagedSlots {
         const { key, value, expiresAtMs } = entry
         served.setFormed(key, value, staged.formOf(key))
         if (expiresAtMs !== undefined) served.setExpiry(key, expiresAtMs)
-        if (isTold) node.propagate(0, restoreArguments(entry))
+        if (isTold) for (const args of portableRestore(restoreArguments(entry), value)) node.propagate(0, args)
       }
     }
   }

@@ -1,5 +1,4 @@
 import type { Bytes } from '../../shared/bytes.ts'
-import type { AnyCommand } from '../commands/any-command.ts'
 
 export interface TrackingOptions {
   /** Id of the client that is told instead; 0 for the client itself. */
@@ -22,6 +21,4 @@ export interface TrackingState extends TrackingOptions {
   isCachingGiven: boolean
   /** The client redirected to is gone. */
   isRedirectBroken: boolean
-  /** The request being served. Keys that a script reads are tracked as the keys the script was called with. */
-  request: { readonly spec: AnyCommand; readonly args: readonly Bytes[] } | undefined
 }

@@ -72,7 +72,6 @@ export class Tracking {
       prefixes: before?.prefixes ?? new Set<Bytes>(),
       isCachingGiven: before?.isCachingGiven ?? false,
       isRedirectBroken: false,
-      request: before?.request,
     }
     client.tracking = state
     this.clients.add(client)
@@ -115,12 +114,11 @@ export class Tracking {
   }
 
   /** A client was served a reading command, directly or in a script it runs: its keys are tracked (trackingRememberKeys). */
-  served(client: Client, { name }: AnyCommand): void {
+  served(client: Client, spec: AnyCommand, args: readonly Bytes[]): void {
     const owner = client.caller ?? client
     const state = owner.tracking
-    if (state?.request === undefined || state.isBroadcast || READING_SCRIPTS.has(name)) return
+    if (state === undefined || state.isBroadcast || READING_SCRIPTS.has(spec.name)) return
     if ((state.isOptIn && !state.isCachingGiven) || (state.isOptOut && state.isCachingGiven)) return
-    const { spec, args } = state.request
     if (spec.flags.includes('pubsub')) return
     for (const index of this.deps.commands.keyIndexes(spec, args)) this.readKeys.add(args[index]!, owner.id)
   }

@@ -11,6 +11,10 @@ export class WatchedKeys {
     return this.watchers.size === 0
   }
 
+  get keyCount(): number {
+    return [...this.watchers.values()].reduce((sum, { size }) => sum + size, 0)
+  }
+
   watch(client: Client, dbIndex: number, key: Bytes): void {
     const ofDatabase = this.watchers.get(dbIndex) ?? new Map<Bytes, Set<Client>>()
     this.watchers.set(dbIndex, ofDatabase)

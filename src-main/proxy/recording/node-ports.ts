@@ -1,12 +1,12 @@
 import type { Socket } from 'node:net'
-import type { NodeAddress } from '../../shared/address.ts'
+import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import { listen, type Listener, type ListenPlace, ProxyRefusal } from '../listener.ts'
 
 const LAST_PORT = 65535
 
 /** A local port for each node: the next free ones above the proxy's own. A node keeps its port for as long as the proxy runs. */
 export class NodePorts {
-  readonly #listeners = new Map<NodeAddress, Listener>()
+  readonly #listeners = new Map<string, { readonly node: NodeAddress; readonly listener: Listener }>()
   readonly #place: ListenPlace
   readonly #onConnection: (socket: Socket, node: NodeAddress) => void
   #lastPort: number
@@ -20,18 +20,19 @@ export class NodePorts {
   }
 
   get all(): { readonly node: NodeAddress; readonly port: number }[] {
-    return [...this.#listeners].map(([node, { port }]) => ({ node, port }))
+    return [...this.#listeners.values()].map(({ node, listener }) => ({ node, port: listener.port }))
   }
 
   portOf(node: NodeAddress): number | undefined {
-    return this.#listeners.get(node)?.port
+    return this.#listeners.get(formatAddress(node))?.listener.port
   }
 
   /** Gives a port to each of these nodes that has none. @throws ProxyRefusal */
   open(nodes: readonly NodeAddress[]): Promise<void> {
     const opened = this.#opening.then(async () => {
       for (const node of nodes)
-        if (!this.#listeners.has(node) && !this.#isClosed) this.#listeners.set(node, await this.#listenFor(node))
+        if (this.portOf(node) === undefined && !this.#isClosed)
+          this.#listeners.set(formatAddress(node), { node, listener: await this.#listenFor(node) })
       if (this.#isClosed) this.close()
     })
     // The caller gets the failure. Later ones only wait for their turn.
@@ -41,7 +42,7 @@ export class NodePorts {
 
   close(): void {
     this.#isClosed = true
-    for (const listener of this.#listeners.values()) listener.close()
+    for (const { listener } of this.#listeners.values()) listener.close()
   }
 
   async #listenFor(node: NodeAddress): Promise<Listener> {
@@ -58,6 +59,6 @@ export class NodePorts {
   }
 
   #isNodePort(port: number, node: NodeAddress): boolean {
-    return port === node.port || [...this.#listeners.keys()].some((other) => other.port === port)
+    return port === node.port || this.all.some((other) => other.node.port === port)
   }
 }

@@ -139,7 +139,8 @@ export class RecordingSession implements Session {
     const { name, args, mayBlock } = sent.command
     if (mayBlock) this.#blockedCount--
     const isLost = outcome instanceof ConnectFailure
-    if (name !== 'asking' && !(isLost && mayBlock)) this.#parts.recorder.hop(sent, outcome, performance.now())
+    if (isLost && mayBlock) this.#parts.recorder.waitLost(sent, performance.now())
+    else if (name !== 'asking') this.#parts.recorder.hop(sent, outcome, performance.now())
     if (isLost) return
     if (isError(outcome)) return this.#answerError(sent.turn, outcome, isScript(name))
     this.#port.hasLogin = name !== 'reset'

@@ -5,6 +5,9 @@ export type SettingCode = FindingCode | 'recovery' | 'retries' | 'reconnects'
 
 type Settings = Readonly<Partial<Record<SettingCode, string>>>
 
+const RETRY_IN_JAVASCRIPT =
+  'const retry = (send, n = 100) => send().catch((e) => (n ? sleep(200).then(() => retry(send, n - 1)) : Promise.reject(e)))'
+
 /** By the name that each library gives in CLIENT SETINFO. Frameworks add their own in brackets behind it. */
 const SETTINGS: readonly (readonly [name: RegExp, settings: Settings])[] = [
   [
@@ -19,7 +22,8 @@ const SETTINGS: readonly (readonly [name: RegExp, settings: Settings])[] = [
       'crossslot-transaction': 'client.pipeline() in place of client.multi()',
       churn: 'export const cluster = new Cluster(nodes)',
       recovery: 'new Cluster(nodes, { slotsRefreshInterval: 5000, redisOptions: { commandTimeout: 2000 } })',
-      retries: 'new Cluster(nodes, { maxRedirections: 100, retryDelayOnFailover: 200, retryDelayOnClusterDown: 200 })',
+      // It never sends a command again that has timed out.
+      retries: `new Cluster(nodes, { maxRedirections: 100, retryDelayOnFailover: 200, retryDelayOnClusterDown: 200 }); /* commandTimeout */ ${RETRY_IN_JAVASCRIPT}`,
       reconnects:
         'new Cluster(nodes, { retryDelayOnFailover: 200, clusterRetryStrategy: (n) => Math.min(100 * n, 2000) })',
     },
@@ -35,8 +39,7 @@ const SETTINGS: readonly (readonly [name: RegExp, settings: Settings])[] = [
       'replica-reads': 'createCluster({ rootNodes, useReplicas: false })',
       churn: 'export const cluster = await createCluster({ rootNodes }).connect()',
       recovery: 'createCluster({ rootNodes, topologyRefreshOnReconnectionAttemptStrategy: 500 })',
-      retries:
-        'const retry = (send, n = 100) => send().catch((e) => (n ? sleep(200).then(() => retry(send, n - 1)) : Promise.reject(e)))',
+      retries: RETRY_IN_JAVASCRIPT,
       reconnects:
         'createCluster({ rootNodes, defaults: { socket: { reconnectStrategy: (n) => Math.min(100 * n, 2000) } } })',
     },

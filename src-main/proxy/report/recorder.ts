@@ -56,6 +56,8 @@ export interface ProxyObserver {
   opened(nowMs: number): void
   /** @param outcome the node's reply, or why there is none */
   hop(attempt: Attempt, outcome: Bytes | ConnectFailure, nowMs: number): void
+  /** The connection of a blocking command was lost while it waited. */
+  waitLost(attempt: Attempt, nowMs: number): void
 }
 
 export interface RecorderOptions {
@@ -121,6 +123,11 @@ export class Recorder {
   }
 
   /** @param outcome the node's reply, or why there is none */
+  /** It is no failure in the report: the command may have had nothing to return. */
+  waitLost(attempt: Attempt, nowMs: number): void {
+    this.#options.observer?.waitLost(attempt, nowMs)
+  }
+
   hop(attempt: Attempt, outcome: Bytes | ConnectFailure, nowMs: number): void {
     this.#options.observer?.hop(attempt, outcome, nowMs)
     const { command, visitor } = attempt

@@ -34,6 +34,17 @@ export function userNames(lines: readonly Bytes[]): string[] {
   return lines.filter((line) => line !== '').map((line) => textFromBytes(line.split(' ')[1]!))
 }
 
+/** A password of the default user, if the lines have one as plain text. */
+export function defaultPassword(lines: readonly Bytes[]): string | undefined {
+  let passwords: Bytes[] = []
+  for (const rule of lines.findLast((line) => line.split(' ')[1] === 'default')?.split(' ') ?? []) {
+    if (rule.startsWith('>')) passwords.push(rule.slice(1))
+    else if (rule.startsWith('<')) passwords = passwords.filter((each) => each !== rule.slice(1))
+    else if (/^(nopass|resetpass|reset)$/i.test(rule)) passwords = []
+  }
+  return passwords.map(textFromBytes).at(-1)
+}
+
 /** The line of a user who may do everything. It holds a hash, because an ACL file can't quote a password with spaces. */
 export function allPowerfulUser(name: string, password: string): Bytes {
   return `user ${name} on #${createHash('sha256').update(bytesFromText(password), 'latin1').digest('hex')} ~* &* +@all`

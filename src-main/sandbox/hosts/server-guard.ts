@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
 
 /**
  * A shell script that reads which servers have started and ended, until its input closes. That happens when the process that started it
@@ -9,13 +10,16 @@ import type { ChildProcess } from 'node:child_process'
 const SCRIPT = `
 limit=$1; shift
 living=
+mark=
 while read -r event pid; do
-  if [ "$event" = closed ]; then set --; continue; fi
-  if [ "$event" = started ]; then living="$living $pid"; continue; fi
+  if [ "$event" = closed ]; then set --; mark=; continue; fi
+  if [ "$event" = starting ]; then mark=$pid; continue; fi
+  if [ "$event" = started ]; then living="$living $pid"; mark=; continue; fi
   others=
   for one in $living; do [ "$one" = "$pid" ] || others="$others $one"; done
   living=$others
 done
+[ -z "$mark" ] || { sleep 1; living="$living $(grep -lzxF "$mark" /proc/[0-9]*/environ | cut -d/ -f3)"; }
 [ -z "$living" ] || { kill -TERM $living; kill -CONT $living; }
 second=0
 while [ -n "$living" ] && [ $second -lt $limit ]; do
@@ -43,6 +47,17 @@ export class ServerGuard {
   constructor(limitS = SAVING_LIMIT_S, afterwards: readonly string[] = []) {
     this.#arguments = [String(limitS), ...afterwards]
     if (afterwards.length > 0) this.#shell = startShell(this.#arguments)
+  }
+
+  /**
+   * Call it before a process is started, since this one may be killed before it can tell the pid.
+   * @returns a variable for the environment of that process, by which it is then found on Linux
+   */
+  starting(): Record<string, string> {
+    const id = randomUUID()
+    this.#shell ??= startShell(this.#arguments)
+    this.#shell?.stdin?.write(`starting SLOTSCOPE_RUN_ID=${id}\n`)
+    return { SLOTSCOPE_RUN_ID: id }
   }
 
   /** @param pid negative for a process group */

@@ -1,6 +1,7 @@
 import type { Translations } from '../../../src-main/contract/messages.ts'
 
 export const sandboxZh: Translations['sandbox'] = {
+  damagedDescription: (path) => `${path} 已损坏，旁边的数据可能是有意保留的。请删除该文件夹，或换一个名称。`,
   unreadable: (path) => `无法读取 ${path}`,
   keptWithOtherAccess: (name, difference) => `“${name}”保留的数据属于${difference}的节点。请去掉该选项，或换一个名称。`,
   emptyPassword: '密码不能为空',

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { builtSlotscope, isMissing, slotscope, start, startSlotscope } from '../../tools/support/program.ts'
 import { IS_FULL } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
@@ -15,8 +15,9 @@ let env: Record<string, string>
 beforeEach(() => {
   home = mkdtempSync(join(tmpdir(), 'slotscope-run-'))
   env = { SLOTSCOPE_HOME: home }
+  // Registered first, so it runs after whatever a test has to stop.
+  onTestFinished(() => rmSync(home, { recursive: true, force: true }))
 })
-afterEach(() => rmSync(home, { recursive: true, force: true }))
 
 const sandbox = (...args: string[]) => slotscope(['sandbox', ...args], { env })
 const folders = () => (existsSync(join(home, 'sandboxes')) ? readdirSync(join(home, 'sandboxes')) : [])
@@ -81,9 +82,21 @@ describe('sandbox run', () => {
     ])
   })
 
+  it('gives the password that an ACL file has for the default user', async () => {
+    const file = join(home, 'users.acl')
+    writeFileSync(file, 'user app on >other ~* +@all\nuser default on >old >new <old ~* +@all\n')
+    const ping = ['sh', '-c', 'redis-cli --no-auth-warning -u "$REDIS_URL" ping; echo "$SLOTSCOPE_PASSWORD"']
+    expect(await sandbox('run', ...SMALL, '--acl', file, '--', ...ping)).toMatchObject({
+      code: 0,
+      stdout: 'PONG\nnew\n',
+    })
+  })
+
   it.each([
     [[...SMALL, '--', 'no-such-program'], 127, 'cannot run no-such-program'],
     [[...SMALL, '--', './README.md'], 126, 'cannot run ./README.md'],
+    [[...SMALL, '--', './README.md/x'], 126, 'cannot run ./README.md/x'],
+    [[...SMALL, '--', ''], 127, 'whose name is empty'],
     [['--masters', '2', '--', 'true'], 2, 'at least 3'],
     [['--json', '--', 'true'], 2, "unknown option '--json'"],
     [[], 2, 'missing required argument'],
@@ -181,9 +194,39 @@ it('sandbox clean removes what a killed sandbox has left, and nothing else', asy
   ])
 })
 
+it.skipIf(isMissing('redis-server', 'left real servers'))(
+  'sandbox clean ends a left server that is paused',
+  async () => {
+    const up = startSlotscope(['sandbox', 'up', ...SMALL, '--engine', 'redis-server', '--name', 'left'], { env })
+    onTestFinished(() => up.stop())
+    await until('it is ready', () => up.output().includes('is ready'), 60_000)
+    const named = (name) => processes().filter((pid) => readFileSync(`/proc/${pid}/comm`, 'latin1') === `${name}\n`)
+    const port = JSON.parse((await sandbox('list', '--json')).stdout).ports[0]
+    const pid = Number(/process_id:(\d+)/.exec((await slotscope(['cli', '-p', String(port), 'info'])).stdout)[1])
+    process.kill(pid, 'SIGSTOP')
+    for (const guard of named('sh')) process.kill(Number(guard), 'SIGKILL')
+    await up.stop('SIGKILL')
+    expect((await sandbox('clean')).stdout).toBe('left: removed\n')
+    expect(existsSync(`/proc/${pid}/exe`)).toBe(false)
+    await untilNothingIsLeft()
+  },
+)
+
 it('a sandbox without a name does not take a folder whose description is damaged', async () => {
   mkdirSync(join(home, 'sandboxes/sandbox-1'), { recursive: true })
   writeFileSync(join(home, 'sandboxes/sandbox-1/sandbox.json'), '{"name": "san')
   const { stdout } = await sandbox('run', ...SMALL, '--', 'sh', '-c', 'echo $SLOTSCOPE_SANDBOX')
   expect([stdout, folders()]).toEqual(['sandbox-2\n', ['sandbox-1']])
+})
+
+it('a start by name refuses a folder whose description is damaged, and leaves its files', async () => {
+  const folder = join(home, 'sandboxes/shop')
+  mkdirSync(join(folder, 'node-7000'), { recursive: true })
+  writeFileSync(join(folder, 'sandbox.json'), '{"name": "sho')
+  const { code, stderr } = await sandbox('run', '--name', 'shop', ...SMALL, '--', 'true')
+  expect([code, stderr, readdirSync(folder).sort()]).toEqual([
+    1,
+    expect.stringContaining('sandbox.json is damaged'),
+    ['node-7000', 'sandbox.json'],
+  ])
 })

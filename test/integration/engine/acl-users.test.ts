@@ -64,10 +64,8 @@ describe('ioredis', () => {
     const first = await started(startOurs(args))
     const app = new Redis({ port: first.port, username: 'app', password: 'secret', enableReadyCheck: false })
     expect(await app.set('app:1', 'x')).toBe('OK')
-    await expect(app.set('other', 'x')).rejects.toThrow(
-      'NOPERM this user has no permissions to access one of the keys used as arguments',
-    )
-    await expect(app.flushall()).rejects.toThrow("NOPERM this user has no permissions to run the 'flushall' command")
+    await expect(app.set('other', 'x')).rejects.toThrow('NOPERM No permissions to access a key')
+    await expect(app.flushall()).rejects.toThrow("NOPERM User app has no permissions to run the 'flushall' command")
     await first.redis.call('ACL', 'SETUSER', 'app', '~more:*')
     expect(await first.redis.call('ACL', 'SAVE')).toBe('OK')
     expect(await app.get('more:1')).toBeNull()
@@ -103,7 +101,7 @@ describe('ioredis', () => {
     expect(lines[1]![0]).toBe(lines[0]![0])
     expect(lines[2]).toEqual(lines[1])
     expect(lines[2]![1]).toBe('user default on nopass sanitize-payload ~* &* +@all')
-    expect(readFileSync(configFile, 'utf8')).toMatch(/^# mine\nuser app on #[0-9a-f]{64} ~app:\* /)
+    expect(readFileSync(configFile, 'utf8')).toMatch(/^# mine\nuser app on sanitize-payload #[0-9a-f]{64} ~app:\* /)
     rmSync(folder, { recursive: true, force: true })
   })
 })

@@ -11,6 +11,7 @@ import { ClusterClient } from '../../../src-main/client/router/cluster-client.ts
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { builtSlotscope, isMissing, start, startSlotscope } from '../../tools/support/program.ts'
 import { startNode, type TestNode } from '../../tools/support/redis-nodes.ts'
+import { isKindMissing, REFERENCE_KIND, serverProgram } from '../../tools/support/server-kinds.ts'
 import { until } from '../../tools/support/until.ts'
 import { anyBytes, plainWords } from '../../tools/support/words.ts'
 import { closeTerminals, terminal } from '../../unit/terminal/open-terminal.ts'
@@ -21,7 +22,7 @@ const BIN = builtSlotscope()
 const SEED = Number(process.env['SLOTSCOPE_SEED'] ?? 20_261_219)
 const REDIS_CLI = ['redis-cli']
 const OUR_CLI = [process.execPath, BIN, 'cli']
-const KINDS = ['redis-server', 'slotscope'] as const
+const KINDS = [REFERENCE_KIND, 'slotscope'] as const
 
 /** Runs a program to its end; all it takes and gives are bytes. */
 function output(program: readonly string[], input: Bytes, env: Record<string, string> = {}): Promise<Bytes> {
@@ -55,14 +56,14 @@ function shellWord(word: Bytes): Bytes {
 }
 
 describe.skipIf(
-  isMissing('redis-server', 'byte strings beside redis-server') ||
+  isKindMissing(REFERENCE_KIND, 'byte strings beside redis-server') ||
     isMissing('redis-cli', 'byte strings beside redis-cli'),
 )(`words of any script, seed ${SEED}`, () => {
   let node: TestNode
   const at = (program: readonly string[]): string[] => [...program, '-p', String(node.port)]
 
   beforeAll(async () => {
-    node = await startNode('redis-server', (await freePorts(1))[0]!, ['--save', ''])
+    node = await startNode(REFERENCE_KIND, (await freePorts(1))[0]!, ['--save', ''])
   })
   beforeEach(() => node.call('flushall'))
   afterEach(closeTerminals)
@@ -149,7 +150,7 @@ describe.skipIf(
   })
 })
 
-describe.skipIf(isMissing('redis-server', 'configuration in any script'))(
+describe.skipIf(isKindMissing(REFERENCE_KIND, 'configuration in any script'))(
   `a configuration in any script, seed ${SEED}`,
   () => {
     let folder: string
@@ -181,11 +182,11 @@ describe.skipIf(isMissing('redis-server', 'configuration in any script'))(
         writeFileSync(Buffer.concat([data, Buffer.from(`/${user}.conf`, 'latin1')]), 'maxclients 77\n')
         const answers: Bytes[] = []
         // The first one saves the key that both find.
-        for (const [round, kind] of (['redis-server', ...KINDS] as const).entries()) {
+        for (const [round, kind] of ([REFERENCE_KIND, ...KINDS] as const).entries()) {
           const [port] = await freePorts(1)
           const file = join(folder, `${draw}.conf`)
           writeFileSync(file, text(port!), 'latin1')
-          const server = kind === 'slotscope' ? startSlotscope(['node', file]) : start(kind, [file])
+          const server = kind === 'slotscope' ? startSlotscope(['node', file]) : start(serverProgram(kind), [file])
           try {
             const ask = (lines: readonly Bytes[]): Promise<Bytes> =>
               inlineReplies(port!, [`AUTH ${password}`, ...lines])

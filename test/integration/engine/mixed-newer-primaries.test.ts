@@ -1,16 +1,10 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { slotscope } from '../../tools/support/program.ts'
-import {
-  type ServerKind,
-  startNodes,
-  stopNodes,
-  type TestNode,
-  untilClusterOk,
-} from '../../tools/support/redis-nodes.ts'
-import { isKindMissing, KIND_NAMES } from '../../tools/support/server-kinds.ts'
+import { type ServerKind, startNode, startNodes, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
+import { ALL_REAL_KINDS, expiresFields, isKindMissing, KIND_NAMES } from '../../tools/support/server-kinds.ts'
 import { until } from '../../tools/support/until.ts'
+import { ALONE, ask, untilInSync } from './mixed-pairs.ts'
 
-const ALONE = ['--save', '', '--repl-diskless-sync-delay', '0']
 const LONG = 'x'.repeat(200)
 
 /** Sent before the replica comes (it must read the snapshot) and again, with other keys, while it follows the stream. */
@@ -50,6 +44,29 @@ const WRITES: Readonly<Partial<Record<ServerKind, readonly string[]>>> = {
   ],
 }
 
+/** As Redis 8.6 and 8.8 send them on, these have options that 8.0 doesn't know. */
+const AFTER_8_0 = [
+  ...WRITES['redis-8']!,
+  'HSETEX h FIELDS 1 c 4 EX 3000',
+  'HINCRBYFLOAT h c 1.5',
+  'MSETEX 2 m1 v m2 w EX 1000',
+  'SET s v1',
+  'SET s v2 IFNE other',
+  'SET gone v',
+  'DELEX gone IFEQ v',
+  'XADD stream 1-1 f v',
+  'XADD stream KEEPREF MAXLEN 5 2-1 f v',
+  'XADD stream 3-1 f v',
+  'XGROUP CREATE stream g 0',
+  'XREADGROUP GROUP g ann COUNT 2 STREAMS stream >',
+  'XDELEX stream IDS 1 1-1',
+  'XADD stream NOMKSTREAM MAXLEN ~ 50 KEEPREF 4-1 f keepref',
+  'XADD stream 5-1 keepref v',
+  'XDELEX stream IDS 1 3-1 KEEPREF',
+  'SET gone v',
+  'DELEX gone',
+]
+
 /** What both must answer alike. */
 const QUESTIONS = [
   'HGETALL h',
@@ -66,30 +83,13 @@ const QUESTIONS = [
   'EXISTS gone',
   'LRANGE list 0 -1',
   'XRANGE stream - +',
+  'XLEN stream',
   'ZRANGE {g}2 0 -1 WITHSCORES',
   'DBSIZE',
 ]
 
-/** Redis keeps the fields that run out first in front, others as they were set. */
-const ask = async (node: TestNode, line: string): Promise<unknown> => {
-  const reply = await node.call(...line.split(' '))
-  return line.startsWith('HGETALL')
-    ? (reply as string[]).map((text, at, all) => (at % 2 === 1 ? `${all[at - 1]}=${text}` : '')).sort()
-    : reply
-}
-
-async function untilInSync(primary: TestNode, replica: TestNode): Promise<void> {
-  const offset = async (node: TestNode): Promise<string | undefined> =>
-    /^master_repl_offset:(\d+)/m.exec(await node.text('info', 'replication'))?.[1]
-  await until(
-    'the link is up',
-    async () => (await replica.text('info', 'replication')).includes('master_link_status:up'),
-    20_000,
-  )
-  await until('offsets meet', async () => (await offset(primary)) === (await offset(replica)), 20_000)
-}
-
-describe.each(['redis-8', 'valkey-9'] as const)('an embedded replica of a newer server (%s)', (kind) => {
+describe.each(['redis-8', 'redis-8.6', 'redis-8.8', 'valkey-9'] as const)('an embedded replica of %s', (kind) => {
+  const writes = WRITES[kind] ?? AFTER_8_0
   let nodes: TestNode[] = []
   afterEach(async () => {
     await stopNodes(nodes)
@@ -101,7 +101,7 @@ describe.each(['redis-8', 'valkey-9'] as const)('an embedded replica of a newer 
     async () => {
       nodes = [...(await startNodes(kind, 1, ALONE)), ...(await startNodes('slotscope', 1, ALONE))]
       const [primary, replica] = nodes as [TestNode, TestNode]
-      for (const line of WRITES[kind]!) await ask(primary, line)
+      for (const line of writes) await ask(primary, line)
       await replica.call('replicaof', '127.0.0.1', primary.port)
       await untilInSync(primary, replica)
       const equal = async (): Promise<void> => {
@@ -110,7 +110,7 @@ describe.each(['redis-8', 'valkey-9'] as const)('an embedded replica of a newer 
       }
       await equal()
       await ask(primary, 'FLUSHALL')
-      for (const line of WRITES[kind]!) await ask(primary, line)
+      for (const line of writes) await ask(primary, line)
       await untilInSync(primary, replica)
       await equal()
       expect(await replica.text('info', 'stats')).toContain('unexpected_error_replies:0')
@@ -126,129 +126,182 @@ describe.each(['redis-8', 'valkey-9'] as const)('an embedded replica of a newer 
   )
 })
 
-describe.skipIf(isKindMissing('valkey-9', 'an embedded replica in its cluster'))(
-  'an embedded replica in a cluster of Valkey 9.1',
-  () => {
-    let nodes: TestNode[] = []
-    afterEach(() => stopNodes(nodes))
+describe.skipIf(isKindMissing('redis-8.8', 'an embedded replica of it'))('what only Redis 8.8 can do', () => {
+  let nodes: TestNode[] = []
+  afterEach(() => stopNodes(nodes))
 
-    it('follows its primary while that gets slots, whole or key by key, and takes its place', async () => {
-      const settings = ['--cluster-enabled', 'yes', '--cluster-node-timeout', '2000', ...ALONE]
-      nodes = [...(await startNodes('valkey-9', 3, settings)), ...(await startNodes('slotscope', 1, settings))]
-      const [source, target, , replica] = nodes as [TestNode, TestNode, TestNode, TestNode]
-      const created = await slotscope([
-        'trib',
-        'create',
-        '--yes',
-        ...nodes.slice(0, 3).map((node) => `127.0.0.1:${node.port}`),
+  it.each([
+    ['an array', ['ARSET k 0 a']],
+    ['a value of the module type vectorset', ['VADD k VALUES 2 1 1 a']],
+    ['a stream with ids of idempotent producers (XADD IDMP)', ['XADD k IDMP p 1 * f v']],
+    [
+      'a stream with released entries (XNACK)',
+      ['XADD k 1-1 f v', 'XGROUP CREATE k g 0', 'XREADGROUP GROUP g c STREAMS k >', 'XNACK k g FAIL IDS 1 1-1'],
+    ],
+  ])('%s is refused by name, in a payload and in a snapshot', async (name, lines) => {
+    nodes = [...(await startNodes('redis-8.8', 1, ALONE)), ...(await startNodes('slotscope', 1, ALONE))]
+    const [primary, replica] = nodes as [TestNode, TestNode]
+    for (const line of lines) await ask(primary, line)
+    await expect(ask(primary, `MIGRATE 127.0.0.1 ${replica.port} k 0 5000`)).rejects.toThrow(`${name} is not supported`)
+    await replica.call('replicaof', '127.0.0.1', primary.port)
+    await until('the replica names the key', () => replica.process.output().includes(`k (${name} is not supported)`))
+    expect(await replica.text('info', 'replication')).toContain('master_link_status:down')
+  })
+
+  it.each([
+    ['XADD k IDMP p 1 * f v', 'XADD'],
+    ['BITOP ONE k a', 'BITOP'],
+    ['ZREMRANGEBYSCORE z 0x1 0x2', 'ZREMRANGEBYSCORE'],
+    ['XADD k MAXLEN 5 DELREF 1-1 f v', 'XADD'],
+    ['XADD k MAXLEN 5 KEEPREF 1-1 f v', undefined],
+  ])('an append-only file with %s is loaded whole or not at all', async (line, refused) => {
+    const settings = [...ALONE, '--appendonly', 'yes', '--appendfsync', 'always']
+    const [real] = (nodes = await startNodes('redis-8.8', 1, settings)) as [TestNode]
+    for (const each of ['SET a 1', 'ZADD z 1 a', line]) await ask(real, each)
+    await real.crash()
+    if (refused === undefined) {
+      nodes.push(await startNode('slotscope', real.port, settings, real.folder))
+      return expect(await nodes[1]!.call('dbsize')).toBe(3)
+    }
+    const { code, stdout, stderr } = await slotscope([
+      'node',
+      '--port',
+      String(real.port),
+      '--dir',
+      real.folder,
+      ...settings,
+    ])
+    expect([code, stdout + stderr]).toEqual([1, expect.stringContaining(`'${refused}' reading the append only file`)])
+  })
+
+  it('a replica that lacks a key may not be promoted after a restart either, until it has a whole copy', async () => {
+    const [primary] = (nodes = await startNodes('redis-8.8', 1, ALONE)) as [TestNode]
+    const settings = [...ALONE, '--appendonly', 'yes', '--replicaof', '127.0.0.1', String(primary.port)]
+    let [replica] = (await startNodes('slotscope', 1, settings)) as [TestNode]
+    nodes.push(replica)
+    const restart = async () => {
+      await replica.crash()
+      nodes.push((replica = await startNode('slotscope', replica.port, settings, replica.folder)))
+    }
+    const priority = async () => /slave_priority:(\d+)/.exec(await replica.text('info', 'replication'))![1]
+    await untilInSync(primary, replica)
+    await ask(primary, 'ARSET k 0 a')
+    await until('the replica lacks the key', async () => (await priority()) === '0')
+    primary.process.child.kill('SIGSTOP')
+    await restart()
+    const whileAlone = await priority()
+    primary.process.child.kill('SIGCONT')
+    await ask(primary, 'DEL k')
+    await untilInSync(primary, replica)
+    await restart()
+    expect([whileAlone, await priority(), replica.process.output().includes('still lacks')]).toEqual([
+      '0',
+      '100',
+      false,
+    ])
+  }, 60_000)
+
+  it('a replica that lacks a key is promoted by no sentinel, and after a promotion by hand lets nobody continue from its history', async () => {
+    nodes = [...(await startNodes('redis-8.8', 1, ALONE)), ...(await startNodes('slotscope', 1, ALONE))]
+    const [primary, replica] = nodes as [TestNode, TestNode]
+    await ask(primary, 'ARSET k 0 a')
+    await replica.call('replicaof', '127.0.0.1', primary.port)
+    await until('the replica lacks the key', () => replica.process.output().includes('lacks data'))
+    await replica.call('client', 'setname', 'sentinel-0123abcd-cmd')
+    await expect(replica.call('slaveof', 'no', 'one')).rejects.toThrow('cannot take its place')
+    await replica.call('client', 'setname', 'operator')
+    await replica.call('replicaof', 'no', 'one')
+    expect(await replica.text('info', 'replication')).toContain('second_repl_offset:-1')
+  })
+
+  it('a writable replica does not take a write that it fails to understand for a sign of its own writes', async () => {
+    nodes = [
+      ...(await startNodes('redis-8.8', 1, ALONE)),
+      ...(await startNodes('slotscope', 1, [...ALONE, '--replica-read-only', 'no'])),
+    ]
+    const [primary, replica] = nodes as [TestNode, TestNode]
+    await replica.call('replicaof', '127.0.0.1', primary.port)
+    await untilInSync(primary, replica)
+    await ask(primary, 'XADD s MAXLEN 100 ACKED 1-1 f v')
+    await until('the replica has the entry', async () => (await replica.call('xlen', 's')) === 1, 20_000)
+    expect(replica.process.output()).toContain('cannot be followed')
+  })
+
+  it('a write that fails here inside a transaction is not lost: the replica copies everything again', async () => {
+    nodes = [...(await startNodes('redis-8.8', 1, ALONE)), ...(await startNodes('slotscope', 1, ALONE))]
+    const [primary, replica] = nodes as [TestNode, TestNode]
+    await replica.call('replicaof', '127.0.0.1', primary.port)
+    await untilInSync(primary, replica)
+    await primary.call('eval', "redis.call('set', 'a', 'x') redis.call('bitop', 'one', 'b', 'a')", 0)
+    await until('the replica has the result', async () => (await replica.call('get', 'b')) === 'x', 20_000)
+    expect(replica.process.output()).toContain('cannot be followed')
+  })
+})
+
+describe.each([
+  ['redis-7.2', '1'],
+  ['redis-8.8', '0'],
+] as const)('an embedded node that follows its promoted replica of %s', (kind, fullSyncs) => {
+  let nodes: TestNode[] = []
+  afterEach(() => stopNodes(nodes))
+
+  it.skipIf(isKindMissing(kind, 'a promoted replica'))('has the same expiries of fields', async () => {
+    nodes = [...(await startNodes('slotscope', 1, ALONE)), ...(await startNodes(kind, 1, ALONE))]
+    const [ours, real] = nodes as [TestNode, TestNode]
+    await real.call('replicaof', '127.0.0.1', ours.port)
+    await untilInSync(ours, real)
+    for (const line of ['HSET h a 1', 'HPEXPIREAT h 9999999999999 FIELDS 1 a']) await ask(ours, line)
+    await untilInSync(ours, real)
+    await real.call('replicaof', 'no', 'one')
+    await ours.call('replicaof', '127.0.0.1', real.port)
+    await untilInSync(real, ours)
+    expect(await ask(ours, 'HPEXPIRETIME h FIELDS 1 a')).toEqual([fullSyncs === '1' ? -1 : 9999999999999])
+    expect(await real.text('info', 'stats')).toContain(`sync_full:${fullSyncs}`)
+  })
+})
+
+describe.each(ALL_REAL_KINDS.filter((kind) => kind !== 'redis-6.2'))('%s beside an embedded primary', (kind) => {
+  let nodes: TestNode[] = []
+  afterEach(() => stopNodes(nodes))
+
+  it.skipIf(isKindMissing(kind, 'a replica of an embedded node'))(
+    'takes its keys, and gets expiries of fields in a full sync if it knows them',
+    async () => {
+      nodes = [...(await startNodes('slotscope', 1, ALONE)), ...(await startNodes(kind, 1, ALONE))]
+      const [primary, replica] = nodes as [TestNode, TestNode]
+      for (const line of [
+        'SADD set a b',
+        'RPUSH list a b',
+        'ZADD z 19.99 a',
+        'XADD stream 1-1 f v',
+        'XGROUP CREATE stream g 0',
       ])
-      expect(created.stderr).toBe('')
-      await untilClusterOk(nodes.slice(0, 3))
-      const targetId = await target.text('cluster', 'myid')
-      await replica.call('cluster', 'meet', '127.0.0.1', target.port)
-      await until('the replica may follow', async () => (await replica.call('cluster', 'replicate', targetId)) === 'OK')
-      await untilInSync(target, replica)
-      const syncs = async (): Promise<string | undefined> =>
-        /^sync_full:(\d+)/m.exec(await target.text('info', 'stats'))?.[1]
-      const before = await syncs()
-
-      const keys = await keysServedBy(source, 40)
-      for (const key of keys) await source.call('hsetex', key, 'ex', 10_000, 'fields', 1, 'a', key)
-      const slots = await Promise.all(keys.map((key) => source.call('cluster', 'keyslot', key)))
-      await source.call('cluster', 'migrateslots', 'slotsrange', String(slots[0]), String(slots[0]), 'node', targetId)
-      await until('the slot has moved', async () => (await target.call('exists', keys[0]!).catch(() => 0)) === 1)
-      const moved = await slotscope([
-        'trib',
-        'reshard',
-        `127.0.0.1:${source.port}`,
-        '--from',
-        await source.text('cluster', 'myid'),
-        '--to',
-        targetId,
-        '--slots',
-        '5',
-        '--migration',
-        'keys',
-        '--yes',
-      ])
-      expect(moved.code).toBe(0)
-      await target.call('cluster', 'flushslot', String(slots[1]))
-      await untilInSync(target, replica)
-      expect(replica.process.output()).not.toContain('cannot be followed')
-      expect(await syncs()).toBe(before)
-      await replica.call('readonly')
-      expect(await replica.call('hget', keys[0]!, 'a')).toBe(keys[0])
-      expect(await replica.call('dbsize')).toBe(await target.call('dbsize'))
-
-      await target.crash()
-      await until('the replica takes over', async () => (await replica.text('role')).startsWith('master'), 20_000)
-      expect(await replica.call('hget', keys[0]!, 'a')).toBe(keys[0])
-    }, 120_000)
-  },
-)
-
-describe.skipIf(isKindMissing('redis-8', 'an embedded replica in its cluster'))(
-  'an embedded replica in a cluster of Redis 8.0',
-  () => {
-    let nodes: TestNode[] = []
-    afterEach(() => stopNodes(nodes))
-
-    it('does not take the place of a primary that holds a vector set, which it has no type for', async () => {
-      const settings = [
-        '--cluster-enabled',
-        'yes',
-        '--cluster-node-timeout',
-        '1000',
-        '--cluster-replica-validity-factor',
-        '0',
-        ...ALONE,
-      ]
-      nodes = [...(await startNodes('redis-8', 3, settings)), ...(await startNodes('slotscope', 1, settings))]
-      const [primary, , , replica] = nodes as [TestNode, TestNode, TestNode, TestNode]
-      const created = await slotscope([
-        'trib',
-        'create',
-        '--yes',
-        ...nodes.slice(0, 3).map((node) => `127.0.0.1:${node.port}`),
-      ])
-      expect(created.stderr).toBe('')
-      await untilClusterOk(nodes.slice(0, 3))
-      const [vectors, plain] = (await keysServedBy(primary, 2)) as [string, string]
-      await primary.call('vadd', vectors, 'values', 2, 1, 2, 'element')
-      await primary.call('set', plain, 'value')
-      await replica.call('cluster', 'meet', '127.0.0.1', primary.port)
-      const primaryId = await primary.text('cluster', 'myid')
-      await until(
-        'the replica may follow',
-        async () => (await replica.call('cluster', 'replicate', primaryId)) === 'OK',
+        await ask(primary, line)
+      await primary.call(
+        'migrate',
+        '127.0.0.1',
+        replica.port,
+        '',
+        0,
+        5000,
+        'COPY',
+        'KEYS',
+        'set',
+        'list',
+        'z',
+        'stream',
       )
-      await until('it says what it lacks', () => replica.process.output().includes(`the first: ${vectors}`))
-      await expect(replica.call('cluster', 'failover', 'takeover')).rejects.toThrow('lacks data of its master')
-      await primary.crash()
-      await until('the others have given the primary up', async () =>
-        (await nodes[1]!.text('cluster', 'info')).includes('cluster_state:fail'),
-      )
-      await until(
-        'it says why it does nothing',
-        () => replica.process.output().includes('Currently unable to failover: This replica lacks data'),
-        20_000,
-      )
-      expect(await replica.text('role')).toMatch(/^slave/)
-    }, 60_000)
-  },
-)
+      expect(await replica.call('dbsize')).toBe(4)
 
-async function keysServedBy(node: TestNode, count: number): Promise<string[]> {
-  const keys: string[] = []
-  for (let at = 0; keys.length < count; at++) {
-    const key = `key:${at}`
-    if (
-      await node.call('exists', key).then(
-        () => true,
-        () => false,
+      for (const line of WRITES['redis-8']!) await ask(primary, line)
+      await replica.call('replicaof', '127.0.0.1', primary.port)
+      await untilInSync(primary, replica)
+      await ask(primary, 'XREADGROUP GROUP g ann STREAMS stream >')
+      await untilInSync(primary, replica)
+      const questions = [...QUESTIONS, 'XPENDING stream g'].filter(
+        (line) => expiresFields(kind) || !line.includes('FIELDS'),
       )
-    )
-      keys.push(key)
-  }
-  return keys
-}
+      for (const line of questions) expect([line, await ask(replica, line)]).toEqual([line, await ask(primary, line)])
+    },
+  )
+})

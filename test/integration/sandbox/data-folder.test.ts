@@ -55,9 +55,9 @@ describe('a sandbox’s data folder', () => {
   })
 
   it('is cleared of what a run that died left behind', () => {
+    takeDataFolder('lab', root).describe({ ...description, name: 'lab', keep: false })
     mkdirSync(join(root, 'lab', 'node-7000'), { recursive: true })
     writeFileSync(join(root, 'lab', 'lock.json'), JSON.stringify({ pid: deadPid() }))
-    writeFileSync(join(root, 'lab', 'sandbox.json'), '{"name":"lab","por')
     const folder = takeDataFolder('lab', root)
     expect(folder.kept).toBeUndefined()
     expect(existsSync(join(root, 'lab', 'node-7000'))).toBe(false)

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { referenceProgram } from '../support/server-kinds.ts'
 import { compare, type Comparison, isRegression, shareMet, tableLines } from './comparison.ts'
 import { type ConformanceOptions, readOptions, USAGE } from './options.ts'
 import { pathOf } from './programs.ts'
@@ -28,7 +29,7 @@ function skip(why: string): number {
 }
 
 function missing(): string | undefined {
-  const programs = NEEDED.filter((program) => pathOf(program) === undefined)
+  const programs = NEEDED.map(referenceProgram).filter((program) => !existsSync(program))
   if (pathOf('tclsh8.6') === undefined && pathOf('tclsh8.5') === undefined) programs.push('tclsh8.6')
   return programs.length > 0 ? `not installed: ${programs.join(', ')}` : undefined
 }

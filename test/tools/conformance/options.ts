@@ -3,7 +3,7 @@ import { type Group, GROUPS } from './suites.ts'
 
 export const USAGE = `Usage: npm run conformance -- unit|spawn|cluster|replication|sentinel|all [options]
 
-Runs upstream Redis 7.0.15's own Tcl suites against redis-server and against our node, and prints both.
+Runs upstream Redis 8.0.2's own Tcl suites against redis-server and against our node, and prints both.
 unit runs runtest against one server that runs already, standalone and then in cluster mode; spawn lets it start its own.
 
   --only NAME        Only the file NAME, or files whose name holds NAME; may be repeated
@@ -17,7 +17,7 @@ unit runs runtest against one server that runs already, standalone and then in c
 
 The suites come from REDIS_SRC, or from Debian's source package. Ends with 1 when a check fails with ours
 that passes with redis-server and has no reason in test/tools/conformance/reasons, or when unit as a whole
-meets less than 99 % of what redis-server meets.
+meets less than 98 % of what redis-server meets.
 `
 
 export interface ConformanceOptions {

@@ -1,5 +1,5 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { readdirSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { startExternalServer } from './external-server.ts'
 import type { RunFolder } from './run-folder.ts'
 import { type FileResult, NOT_RUN, readInstancesOutput, readUnitOutput, readUnitsOutput } from './suite-output.ts'
@@ -16,8 +16,8 @@ export interface RunOptions {
   readonly onResult: (result: FileResult) => void
 }
 
-/** In upstream's tree, but left out of its own list; `--single` runs it all the same. */
-const UNLISTED = ['unit/cluster/announced-endpoints']
+/** The folders below upstream's `tests` whose files `runtest` runs. */
+const UNIT_FOLDERS = ['unit', 'unit/type', 'unit/cluster', 'integration']
 /** One client, so that the output stands in order; on after the first error; without the tests that take minutes. */
 const UNIT_FLAGS = ['--clients', '1', '--durable', '--tags', '-slow']
 
@@ -28,15 +28,16 @@ const HARNESS_PORTS = 40
 
 /** The files of a suite, in upstream's order. */
 export function filesOf(source: string, suite: Suite): string[] {
-  if (suite.folder !== undefined) {
-    const folder = join(source, 'tests', suite.folder, 'tests')
-    return readdirSync(folder)
-      .filter((name) => name.endsWith('.tcl'))
-      .sort()
-  }
-  const list =
-    /set ::all_tests \{([^}]*)\}/.exec(readFileSync(join(source, 'tests', 'test_helper.tcl'), 'utf8'))?.[1] ?? ''
-  return [...list.split(/\s+/), ...UNLISTED].filter((unit) => unit !== '' && (suite.holds?.(unit) ?? true))
+  if (suite.folder !== undefined) return tclFilesIn(join(source, 'tests', suite.folder, 'tests'))
+  return UNIT_FOLDERS.flatMap((folder) =>
+    tclFilesIn(join(source, 'tests', folder)).map((name) => `${folder}/${basename(name, '.tcl')}`),
+  ).filter((unit) => suite.holds?.(unit) ?? true)
+}
+
+function tclFilesIn(folder: string): string[] {
+  return readdirSync(folder)
+    .filter((name) => name.endsWith('.tcl'))
+    .sort()
 }
 
 /** Runs the files of one suite against what the run folder holds. */

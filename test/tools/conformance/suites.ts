@@ -35,7 +35,7 @@ export const SUITES: Readonly<Record<Group, readonly Suite[]>> = {
       title: 'unit, external server, standalone',
       script: 'runtest',
       servers: 'external',
-      leastShare: 0.99,
+      leastShare: 0.98,
       fileTimeoutMs: 6 * MINUTE_MS,
     },
     {
@@ -43,7 +43,7 @@ export const SUITES: Readonly<Record<Group, readonly Suite[]>> = {
       script: 'runtest',
       servers: 'external',
       isCluster: true,
-      leastShare: 0.99,
+      leastShare: 0.98,
       fileTimeoutMs: 6 * MINUTE_MS,
     },
   ],

@@ -1,19 +1,21 @@
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-const VERSION = '7.0.15'
+const VERSION = '8.0.2'
+/** The Debian release whose source package it is. */
+const DEBIAN_SUITE = 'trixie'
 const TARBALL = `redis_${VERSION}.orig.tar.gz`
-/** First and last digits of the pristine tarball's sha256: Debian's patched tree fails three tests on Debian's own binary. */
-const SHA256_ENDS = { first: '4b1dc4ee', last: '2982' }
+/** Of the pristine tarball, without Debian's patches. */
+const SHA256 = 'caf3c0069f06fc84c5153bd2a348b204c578de80490c73857bee01d9b5d7401f'
 const APT_TIMEOUT_MS = 120_000
 
 /** Where upstream's tree was found, or why there is none. */
 export type Source = { readonly found: true; readonly folder: string } | { readonly found: false; readonly why: string }
 
 /**
- * Finds the tree of Redis 7.0.15 with its Tcl suites: `REDIS_SRC`, else an earlier download, else Debian's source package,
+ * Finds the tree of Redis 8.0.2 with its Tcl suites: `REDIS_SRC`, else an earlier download, else Debian's source package,
  * fetched with private apt lists so that nothing of the system changes. Nothing of it is part of this repository.
  */
 export function upstreamSource(cacheFolder: string): Source {
@@ -52,31 +54,25 @@ function download(cacheFolder: string): void {
     execFileSync(command, argv, { cwd: apt, stdio: ['ignore', 'ignore', 'pipe'], timeout: APT_TIMEOUT_MS })
   }
   run('apt-get', ['-qq', ...options, 'update'])
-  run('apt-get', ['-qq', ...options, '--download-only', 'source', 'redis'])
+  run('apt-get', ['-qq', ...options, '--tar-only', '--download-only', 'source', 'redis'])
   const tarball = join(apt, TARBALL)
   checkTarball(tarball)
   run('tar', ['-xzf', tarball, '-C', cacheFolder])
 }
 
-/** The machine's own apt entries, for sources instead of binaries. */
+/** The machine's main archive, for the sources of another release. */
 function sourceEntries(apt: string): string {
-  const deb822 = globSync('/etc/apt/sources.list.d/*.sources').map((path) => readFileSync(path, 'utf8'))
-  if (deb822.length > 0) {
-    const path = join(apt, 'source.sources')
-    writeFileSync(path, deb822.join('\n\n').replace(/^Types:.*$/gm, 'Types: deb-src'))
-    return path
-  }
-  const lines = ['/etc/apt/sources.list', ...globSync('/etc/apt/sources.list.d/*.list')]
-    .filter((path) => existsSync(path))
-    .map((path) => readFileSync(path, 'utf8'))
-  const path = join(apt, 'source.list')
-  writeFileSync(path, lines.join('\n').replace(/^deb\s/gm, 'deb-src '))
+  const [archive = ''] = readFileSync('/etc/apt/sources.list.d/debian.sources', 'utf8').split('\n\n')
+  const path = join(apt, 'source.sources')
+  writeFileSync(
+    path,
+    archive.replace(/^Types:.*$/m, 'Types: deb-src').replace(/^Suites:.*$/m, `Suites: ${DEBIAN_SUITE}`),
+  )
   return path
 }
 
 function checkTarball(path: string): void {
   if (!existsSync(path)) throw new Error(`apt offers no ${TARBALL}`)
   const digest = createHash('sha256').update(readFileSync(path)).digest('hex')
-  if (!digest.startsWith(SHA256_ENDS.first) || !digest.endsWith(SHA256_ENDS.last))
-    throw new Error(`${TARBALL} is not the pristine one (sha256 ${digest})`)
+  if (digest !== SHA256) throw new Error(`${TARBALL} is not the pristine one (sha256 ${digest})`)
 }

@@ -103,7 +103,7 @@ const NEWER_VALUES: readonly (readonly [redis: number, valkey: number, line: Reg
 
 /** Of the settings that the node only skips, those that take yes or no, and those that take a text. The others take a number. */
 const YES_OR_NO =
-  /^(gopher-enabled|lua-.*|hide-user-data-from-log|key-memory-histograms|vset-.*|dual-channel-.*|extended-redis-compatibility|import-mode|(repl-)?mptcp|repl-rdb-channel|lazyexpire-.*)$/
+  /^(gopher-enabled|io-threads-do-reads|lua-.*|hide-user-data-from-log|key-memory-histograms|vset-.*|dual-channel-.*|extended-redis-compatibility|import-mode|(repl-)?mptcp|repl-rdb-channel|lazyexpire-.*)$/
 const ANY_TEXT = anyOf(
   /^(.*-cpulist|cluster-announce-(human-nodename|client-ip.*)|cluster-slot-stats-enabled)$/,
   /^(cluster-config-save-behavior|locale-collate|tls-auth-clients-user|availability-zone|hash-seed|log-.*)$/,

@@ -1,4 +1,4 @@
-import type { PingExtensions } from '../../bus/message.ts'
+import { MFLAG_EXT_DATA, type PingMessage } from '../../bus/message.ts'
 import { detached } from '../../../shared/bytes.ts'
 import { ban, FORGET_BAN_MS, isBanned } from '../blacklist.ts'
 import { removeNode } from '../membership.ts'
@@ -9,8 +9,10 @@ import type { Step } from '../step.ts'
  * Applies the extensions of a sender's message. Without the hostname extension, the sender has no hostname (cluster.c,
  * clusterProcessPingExtensions).
  */
-export function readExtensions(step: Step, sender: ClusterNode, extensions: PingExtensions): void {
-  const { hostname = '', shardId } = extensions
+export function readExtensions(step: Step, sender: ClusterNode, { header, extensions }: PingMessage): void {
+  const { hostname = '', nodename = '', shardId } = extensions
+  sender.takesExtensions ||= (header.messageFlags & MFLAG_EXT_DATA) !== 0 || Object.keys(extensions).length > 0
+  if (sender.nodename !== nodename) sender.nodename = detached(nodename)
   if (sender.hostname !== hostname) sender.hostname = detached(hostname)
   if (shardId !== undefined && sender.shardId !== shardId) sender.shardId = detached(shardId)
   for (const { nodeId, ttlSeconds } of extensions.forgotten ?? []) forget(step, nodeId, ttlSeconds)

@@ -51,5 +51,5 @@ function readSenderView(step: Step, link: ClusterLink, sender: ClusterNode, mess
     resolveEpochCollision(step, sender)
   }
   readGossip(step, link.node ?? sender, message.gossip)
-  readExtensions(step, sender, message.extensions)
+  readExtensions(step, sender, message)
 }

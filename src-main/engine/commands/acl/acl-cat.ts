@@ -13,7 +13,7 @@ export const aclCat: CommandSpec = {
     since: '6.0.0',
     group: 'server',
     complexity: 'O(1) since the categories and commands are a fixed set.',
-    syntax: '[categoryname]',
+    syntax: '[category]',
   },
   run(ctx, args) {
     if (args.length === 2) return ctx.reply.bulks(ACL_CATEGORIES)

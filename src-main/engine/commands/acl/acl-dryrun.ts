@@ -1,3 +1,4 @@
+import { denialText } from '../../acl/refusals.ts'
 import { asciiLower } from '../../../shared/ascii.ts'
 import type { Bytes } from '../../../shared/bytes.ts'
 import { denialOf } from '../../acl/permission.ts'
@@ -30,9 +31,8 @@ export const aclDryrun: CommandSpec = {
     const spec = find(ctx, request)
     const denial = denialOf(user, spec, request)
     if (denial === undefined) return reply.ok()
-    if (denial.reason === 'command')
-      return reply.bulk(`This user has no permissions to run the '${acl.commands.fullName(spec)}' command`)
-    reply.bulk(`This user has no permissions to access the '${request[denial.at]}' ${denial.reason}`)
+    const object = denial.reason === 'command' ? acl.commands.fullName(spec) : request[denial.at]!
+    reply.bulk(denialText({ ...denial, userName: user.name, object }))
   },
 }
 

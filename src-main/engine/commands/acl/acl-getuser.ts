@@ -45,9 +45,9 @@ export const aclGetuser: CommandSpec = {
 }
 
 /** Writes the three fields of a selector into the open map (aclAddReplySelectorDescription). */
-function writeSelector({ node: { acl }, reply }: CommandContext, selector: Selector): void {
+function writeSelector({ reply }: CommandContext, selector: Selector): void {
   reply.bulk('commands')
-  reply.bulk(describeCommands(selector, acl.commands))
+  reply.bulk(describeCommands(selector))
   reply.bulk('keys')
   reply.bulk(describeKeys(selector))
   reply.bulk('channels')

@@ -1,5 +1,5 @@
 import { readAclFile } from '../../acl/acl-file.ts'
-import { closeConnectionsOf } from '../../acl/disconnections.ts'
+import { closeConnectionsOf, closeSubscribersOf } from '../../acl/disconnections.ts'
 import type { Bytes } from '../../../shared/bytes.ts'
 import type { NodeServices } from '../../node-services.ts'
 import { ReplyError } from '../../reply-error.ts'
@@ -21,7 +21,8 @@ export const aclLoad: CommandSpec = {
     const { acl } = node
     const read = readAclFile(acl, node.disk, aclFileOf(node))
     if (!read.ok) throw new ReplyError(`ERR ${read.problems}`)
-    for (const user of acl.replaceAll(read.users)) closeConnectionsOf(node, user, client)
+    const gone = acl.replaceAll(read.users, (before, after) => closeSubscribersOf(node, before, after, client))
+    for (const user of gone) closeConnectionsOf(node, user, client)
     reply.ok()
   },
 }

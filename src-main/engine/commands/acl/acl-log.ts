@@ -18,6 +18,7 @@ export const aclLog: CommandSpec = {
     group: 'server',
     complexity: 'O(N) with N being the number of entries shown.',
     syntax: '[count | RESET]{operation}',
+    history: [['7.2.0', 'Tells the id of each entry, and when it was made and last changed.']],
   },
   run(ctx, args) {
     const {

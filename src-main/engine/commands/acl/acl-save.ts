@@ -8,6 +8,7 @@ export const aclSave: CommandSpec = {
   arity: 2,
   flags: ['admin', 'noscript', 'loading', 'stale'],
   acl: [],
+  tips: ['request_policy:all_nodes', 'response_policy:all_succeeded'],
   doc: {
     summary: 'Writes the users to the ACL file.',
     since: '6.0.0',

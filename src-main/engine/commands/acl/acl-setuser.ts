@@ -8,6 +8,7 @@ export const aclSetuser: CommandSpec = {
   arity: -3,
   flags: ['admin', 'noscript', 'loading', 'stale'],
   acl: [],
+  tips: ['request_policy:all_nodes', 'response_policy:all_succeeded'],
   doc: {
     summary: 'Makes a user, or changes one.',
     since: '6.0.0',

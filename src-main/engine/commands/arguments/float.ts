@@ -1,4 +1,3 @@
-import { asciiTrimStart } from '../../../shared/ascii.ts'
 import type { Bytes } from '../../../shared/bytes.ts'
 import { integerFromText } from '../../keyspace/integer-text.ts'
 import { notAFloat } from '../reply-errors.ts'
@@ -71,11 +70,12 @@ function inRange(value: number, digits: Bytes): number | undefined {
 }
 
 /**
- * Parses a number with the leniency of C's strtod: leading spaces are skipped, an empty text is 0, and a number that is too large is infinite.
- * Redis reads the bounds of score ranges this way.
+ * Parses a number as Redis reads the bounds of score ranges and the weights of SORT (fast_float_strtod): an empty text is 0, a number that is
+ * too large is infinite, and there is no hexadecimal form.
  */
 export function looseFloat(text: Bytes): number | undefined {
-  const trimmed = asciiTrimStart(text)
-  if (trimmed === '') return 0
-  return floatFromText(trimmed) ?? (DECIMAL.test(trimmed) ? Number(trimmed) : undefined)
+  if (text === '') return 0
+  return (
+    shortDecimal(text) ?? (DECIMAL.test(text) ? Number(text) : INFINITE.test(text) ? floatFromText(text) : undefined)
+  )
 }

@@ -40,3 +40,10 @@ export function readAtLeast(text: Bytes, least: number, refusal: string): number
   if (value === undefined || value < least) throw new ReplyError(refusal)
   return Number(value)
 }
+
+/** For a number whose sign has a meaning. @throws ReplyError also for -2^63 (getRangeLongFromObjectOrReply with -LONG_MAX) */
+export function readNegatable(text: Bytes): number {
+  if (text === '-9223372036854775808')
+    throw new ReplyError('ERR value is out of range, value must between -9223372036854775807 and 9223372036854775807')
+  return readInteger(text)
+}

@@ -7,6 +7,8 @@ const LARGEST_DECIMAL_EXPONENT = 4932
 const FRACTION_DIGITS = 17
 const LONGEST_TEXT = 5 * 1024
 const DECIMAL = /^([+-]?)(\d*)\.?(\d*)(?:e([+-]?\d{1,9}))?$/i
+const HEXADECIMAL = /^([+-]?)0x([0-9a-f]*)\.?([0-9a-f]*)(?:p([+-]?\d{1,9}))?$/i
+const LARGEST_BINARY_EXPONENT = 16384
 
 /** A finite long double: mantissa × 2^exponent. The mantissa has a sign and its magnitude is below 2^64. */
 export interface LongDouble {
@@ -22,7 +24,8 @@ export function longDoubleFromText(text: Bytes): LongDoubleText {
   if (text.length === 0 || text.length >= LONGEST_TEXT) return undefined
   if (/^[+-]?inf(inity)?$/i.test(text)) return 'infinite'
   const match = DECIMAL.exec(text)
-  if (!match || match[2]! + match[3]! === '') return undefined
+  if (!match) return hexadecimal(text)
+  if (match[2]! + match[3]! === '') return undefined
   const digits = BigInt(match[2]! + match[3]!)
   const exponent = Number(match[4] ?? 0) - match[3]!.length
   if (digits === 0n) return { mantissa: 0n, exponent: 0 }
@@ -30,6 +33,17 @@ export function longDoubleFromText(text: Bytes): LongDoubleText {
   if (Math.abs(magnitude) > LARGEST_DECIMAL_EXPONENT) return undefined
   const signed = match[1] === '-' ? -digits : digits
   return exponent >= 0 ? rounded(signed * 10n ** BigInt(exponent), 1n) : rounded(signed, 10n ** BigInt(-exponent))
+}
+
+function hexadecimal(text: Bytes): LongDouble | undefined {
+  const [, sign, whole = '', fraction = '', power = '0'] = HEXADECIMAL.exec(text) ?? []
+  if (whole + fraction === '') return undefined
+  const digits = BigInt(`0x${whole}${fraction}`)
+  if (digits === 0n) return { mantissa: 0n, exponent: 0 }
+  const shift = Number(power) - 4 * fraction.length
+  if (Math.abs(digits.toString(2).length + shift) > LARGEST_BINARY_EXPONENT) return undefined
+  const { mantissa, exponent } = rounded(sign === '-' ? -digits : digits, 1n)
+  return { mantissa, exponent: exponent + shift }
 }
 
 /** Adds two numbers and rounds the sum to the nearest long double, ties to even. */

@@ -1,9 +1,8 @@
 import type { Bytes } from '../../../shared/bytes.ts'
-import { integerFromText } from '../../keyspace/integer-text.ts'
 import type { Random } from '../../ports/random.ts'
 import { ReplyError } from '../../reply-error.ts'
 import type { CommandContext } from '../context.ts'
-import { notAnInteger } from '../reply-errors.ts'
+import { readNegatable } from './integer.ts'
 
 const INT64_MAX = 9223372036854775807n
 
@@ -12,11 +11,7 @@ const INT64_MAX = 9223372036854775807n
  * @throws ReplyError if it is no integer or is -2^63 (getRangeLongFromObjectOrReply with -LONG_MAX)
  */
 export function readRandomCount(text: Bytes): number {
-  const count = integerFromText(text)
-  if (count === undefined) throw notAnInteger()
-  if (count < -INT64_MAX)
-    throw new ReplyError('ERR value is out of range, value must between -9223372036854775807 and 9223372036854775807')
-  return Number(count)
+  return readNegatable(text)
 }
 
 /** Refuses a count if twice that number would overflow, because WITHVALUES and WITHSCORES reply with two elements per member. */

@@ -1,3 +1,4 @@
+import { integerFromText } from '../../keyspace/integer-text.ts'
 import { asciiLower, asciiUpper } from '../../../shared/ascii.ts'
 import type { Bytes } from '../../../shared/bytes.ts'
 import { ReplyError } from '../../reply-error.ts'
@@ -28,12 +29,12 @@ const NAMES_ONLY = [
 ] as const
 
 /**
- * Reads a SCAN cursor. A cursor that no scan can have returned counts as the end. So does a negative one, which C's strtoul reads as a huge number.
+ * Reads a SCAN cursor. A cursor that no scan can have returned counts as the end.
  * @throws ReplyError if it is no unsigned 64-bit integer (parseScanCursorOrReply)
  */
 export function readScanCursor(text: Bytes): number {
-  const digits = /^([+-]?)(\d+)$/.exec(text)
-  if (text !== '' && (digits === null || BigInt(digits[2]!) > LARGEST_UINT64))
+  const digits = /^[ \t-\r]*([+-]?)(\d+)$/.exec(text)
+  if (digits === null || BigInt(digits[2]!) > LARGEST_UINT64 || (integerFromText(text) ?? 0) < 0)
     throw new ReplyError('ERR invalid cursor')
   const cursor = Number(text)
   return cursor >= 0 && Number.isSafeInteger(cursor) ? cursor : Number.MAX_SAFE_INTEGER

@@ -19,22 +19,24 @@ export const bitcount: CommandSpec = {
     since: '2.6.0',
     group: 'bitmap',
     complexity: 'O(N) in the length of the range',
-    syntax: 'key [start end [BYTE | BIT]{index_unit 7.0.0}]{index}',
+    syntax: 'key [start end [BYTE | BIT]{unit 7.0.0}]{range}',
     history: [['7.0.0', 'Takes `BYTE` and `BIT`.']],
   },
   run(ctx, args) {
+    const rangeIn = readRange(args)
     const text = existingString(ctx.db, args[1]!)
-    ctx.reply.integer(text === undefined ? 0 : countBits(text, readRange(args, text.length)))
+    ctx.reply.integer(text === undefined ? 0 : countBits(text, rangeIn(text.length)))
   },
 }
 
-function readRange(args: readonly Bytes[], lengthBytes: number): BitRange {
-  if (args.length === 2) return { first: 0, last: lengthBytes * 8 - 1 }
+function readRange(args: readonly Bytes[]): (lengthBytes: number) => BitRange {
+  if (args.length === 2) return (lengthBytes) => bitRange(0, -1, false, lengthBytes)
   if (args.length !== 4 && args.length !== 5) throw syntaxError()
   const start = readInteger(args[2]!)
   const end = readInteger(args[3]!)
-  if (start < 0 && end < 0 && start > end) return { first: 0, last: -1 }
-  return bitRange(start, end, args.length === 5 && readIsBits(args[4]!), lengthBytes)
+  const isBits = args.length === 5 && readIsBits(args[4]!)
+  if (start < 0 && end < 0 && start > end) return () => ({ first: 0, last: -1 })
+  return (lengthBytes) => bitRange(start, end, isBits, lengthBytes)
 }
 
 function countBits(text: Bytes, range: BitRange): number {

@@ -15,7 +15,7 @@ export const bitfieldRo: CommandSpec = {
     since: '6.0.0',
     group: 'bitmap',
     complexity: 'O(1) per operation',
-    syntax: 'key [GET encoding offset [GET encoding offset ...]]',
+    syntax: 'key [GET encoding offset [GET encoding offset ...]{get-block}]',
   },
   run(ctx, args) {
     const operations = readOperations(ctx, args)

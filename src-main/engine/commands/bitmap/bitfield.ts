@@ -23,7 +23,7 @@ export const bitfield: CommandSpec = {
     group: 'bitmap',
     complexity: 'O(1) per operation',
     syntax:
-      'key [<<GET encoding offset> | <[OVERFLOW <WRAP | SAT | FAIL>] <<SET encoding offset value{integer}> | <INCRBY encoding offset increment>>{write_operation}>{write}> ...{operation}]',
+      'key [<<GET encoding offset>{get-block} | <[OVERFLOW <WRAP | SAT | FAIL>{overflow-block}] <<SET encoding offset value{integer}>{set-block} | <INCRBY encoding offset increment>{incrby-block}>{write-operation}>{write}> ...{operation}]',
   },
   run(ctx, args) {
     const key = args[1]!

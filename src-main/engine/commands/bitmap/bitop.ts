@@ -23,7 +23,7 @@ export const bitop: CommandSpec = {
     since: '2.6.0',
     group: 'bitmap',
     complexity: 'O(N) in the length of the strings',
-    syntax: 'operation destkey key [key ...]',
+    syntax: '<AND | OR | XOR | NOT>{operation} destkey key [key ...]',
   },
   run(ctx, args) {
     const operation = OPERATIONS.find((word) => isKeyword(args[1], word))

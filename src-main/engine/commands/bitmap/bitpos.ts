@@ -18,18 +18,19 @@ export const bitpos: CommandSpec = {
     since: '2.8.7',
     group: 'bitmap',
     complexity: 'O(N) in the length of the range',
-    syntax: 'key bit [start [end [BYTE | BIT]{index_unit 7.0.0}]{end_index}]{index}',
+    syntax: 'key bit [start [end [BYTE | BIT]{unit 7.0.0}]{end-unit-block}]{range}',
     history: [['7.0.0', 'Takes `BYTE` and `BIT`.']],
   },
   run(ctx, args) {
     const bit = readInteger(args[2]!)
     if (bit !== 0 && bit !== 1) throw new ReplyError('ERR The bit argument must be 1 or 0.')
+    const rangeIn = readRange(args)
     const text = existingString(ctx.db, args[1]!)
     if (text === undefined) {
       ctx.reply.integer(bit === 1 ? -1 : 0)
       return
     }
-    const range = readRange(args, text.length)
+    const range = rangeIn(text.length)
     const found = range.first > range.last ? -1 : findBit(text, bit, range)
     // If no end is given, clear bits follow the string.
     const isOpen = args.length < 5 && bit === 0 && range.first <= range.last
@@ -37,12 +38,12 @@ export const bitpos: CommandSpec = {
   },
 }
 
-function readRange(args: readonly Bytes[], lengthBytes: number): BitRange {
-  if (args.length === 3) return { first: 0, last: lengthBytes * 8 - 1 }
+function readRange(args: readonly Bytes[]): (lengthBytes: number) => BitRange {
   if (args.length > 6) throw syntaxError()
-  const start = readInteger(args[3]!)
+  const start = args.length >= 4 ? readInteger(args[3]!) : 0
   const isBits = args.length === 6 && readIsBits(args[5]!)
-  return bitRange(start, args.length >= 5 ? readInteger(args[4]!) : lengthBytes - 1, isBits, lengthBytes)
+  const end = args.length >= 5 ? readInteger(args[4]!) : -1
+  return (lengthBytes) => bitRange(start, end, isBits, lengthBytes)
 }
 
 function findBit(text: Bytes, bit: 0 | 1, { first, last }: BitRange): number {

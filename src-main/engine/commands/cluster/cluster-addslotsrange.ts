@@ -9,7 +9,7 @@ export const clusterAddslotsrange: CommandSpec = {
   doc: clusterDoc(
     'Gives ranges of hash slots to this node.',
     '7.0.0',
-    'start-slot end-slot [start-slot end-slot ...]',
+    'start-slot end-slot [start-slot end-slot ...]{range}',
     'O(N) where N is the number of slots',
   ),
   run(ctx, args) {

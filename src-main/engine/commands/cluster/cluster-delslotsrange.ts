@@ -9,7 +9,7 @@ export const clusterDelslotsrange: CommandSpec = {
   doc: clusterDoc(
     'Takes ranges of hash slots from their owner, in the view of this node.',
     '7.0.0',
-    'start-slot end-slot [start-slot end-slot ...]',
+    'start-slot end-slot [start-slot end-slot ...]{range}',
     'O(N) where N is the number of slots',
   ),
   run(ctx, args) {

@@ -10,7 +10,7 @@ export const clusterMeet: CommandSpec = {
   flags: CHANGES,
   acl: [],
   doc: {
-    ...clusterDoc('Introduces this node to another one.', '3.0.0', 'ip port [cluster_bus_port{4.0.0}]'),
+    ...clusterDoc('Introduces this node to another one.', '3.0.0', 'ip port [cluster-bus-port{4.0.0}]'),
     history: [['4.0.0', 'Takes the port of the cluster bus.']],
   },
   run(ctx, args) {
@@ -26,6 +26,6 @@ export const clusterMeet: CommandSpec = {
 /** Accepts any integer. Whether it is a valid port is checked together with the address. */
 function readPort(text: Bytes, which: 'base' | 'bus'): number {
   const port = integerFromText(text)
-  if (port === undefined) throw new ReplyError(`ERR Invalid TCP ${which} port specified: ${text}`)
+  if (port === undefined) throw new ReplyError(`ERR Invalid ${which} port specified: ${text}`)
   return Number(port)
 }

@@ -6,6 +6,7 @@ export const clusterMyshardid: CommandSpec = {
   arity: 2,
   flags: TELLS,
   acl: [],
+  tips: ['nondeterministic_output'],
   doc: clusterDoc('Returns the id of the shard this node belongs to.', '7.2.0', ''),
   run(ctx) {
     ctx.reply.bulk(clusterOf(ctx).core.shardId())

@@ -11,7 +11,7 @@ export const clusterReset: CommandSpec = {
   doc: clusterDoc(
     'Forgets the cluster; HARD also forgets the epochs and the id of this node.',
     '3.0.0',
-    '[HARD | SOFT]',
+    '[HARD | SOFT]{reset-type}',
     'O(N) where N is the number of known nodes',
   ),
   run(ctx, args) {

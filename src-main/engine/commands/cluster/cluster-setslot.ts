@@ -15,7 +15,7 @@ export const clusterSetslot: CommandSpec = {
   doc: clusterDoc(
     'Opens, closes or ends the migration of a hash slot.',
     '3.0.0',
-    'slot <IMPORTING node-id | MIGRATING node-id | NODE node-id | STABLE>{subcommand}',
+    'slot <IMPORTING node-id{importing} | MIGRATING node-id{migrating} | NODE node-id{node} | STABLE>{subcommand}',
   ),
   run(ctx, args) {
     const cluster = clusterOf(ctx)

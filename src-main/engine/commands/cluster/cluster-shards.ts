@@ -9,7 +9,7 @@ import { clusterDoc, clusterOf, TELLS } from './helpers/in-cluster.ts'
 export const clusterShards: CommandSpec = {
   name: 'shards',
   arity: 2,
-  flags: TELLS,
+  flags: ['loading', ...TELLS],
   acl: [],
   tips: ['nondeterministic_output'],
   doc: clusterDoc('Lists the shards: their slots and their nodes.', '7.0.0', '', 'O(N) where N is the number of nodes'),

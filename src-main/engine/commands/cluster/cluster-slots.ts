@@ -9,7 +9,7 @@ import { clusterDoc, clusterOf, TELLS } from './helpers/in-cluster.ts'
 export const clusterSlots: CommandSpec = {
   name: 'slots',
   arity: 2,
-  flags: TELLS,
+  flags: ['loading', ...TELLS],
   acl: [],
   tips: ['nondeterministic_output'],
   doc: {

@@ -1,3 +1,5 @@
+import { integerFromText } from '../../keyspace/integer-text.ts'
+import type { CommandContext } from '../context.ts'
 import type { Acl } from '../../acl/acl.ts'
 import type { User } from '../../acl/user.ts'
 import { asciiLower } from '../../../shared/ascii.ts'
@@ -21,19 +23,20 @@ export const clientKill: CommandSpec = {
     group: 'connection',
     complexity: 'O(N) where N is the number of client connections',
     syntax:
-      '<ip:port{-2.8.12} | <[ID client-id{2.8.12}] | [TYPE <NORMAL | MASTER{3.2.0} | SLAVE | REPLICA{5.0.0} | PUBSUB>{normal_master_slave_pubsub 2.8.12}] | [USER username] | [ADDR ip:port] | [LADDR ip:port{6.2.0}] | [SKIPME yes/no]> ...{new-format}>{filter}',
+      '<ip:port{old-format -2.8.12} | <[ID client-id{2.8.12}] | [TYPE <NORMAL | MASTER{3.2.0} | SLAVE | REPLICA{5.0.0} | PUBSUB>{client-type 2.8.12}] | [USER username] | [ADDR ip:port{addr}] | [LADDR ip:port{laddr 6.2.0}] | [SKIPME <YES | NO>{skipme}] | [MAXAGE maxage{integer 7.4.0}]>{new-format} ...>{filter}',
     history: [
       ['2.8.12', 'Takes filters.'],
       ['2.8.12', 'Takes `ID`.'],
       ['3.2.0', '`TYPE` takes `master`.'],
       ['5.0.0', '`TYPE` takes `replica`, for which `slave` stays allowed.'],
       ['6.2.0', 'Takes `LADDR`.'],
+      ['7.4.0', 'Takes `MAXAGE`.'],
     ],
   },
   run(ctx, args) {
     const { client, node, reply } = ctx
     const isOldForm = args.length === 3
-    const filter: KillFilter = isOldForm ? { address: args[2]!, skipsMe: false } : readFilter(args.slice(2), node.acl)
+    const filter: KillFilter = isOldForm ? { address: args[2]!, skipsMe: false } : readFilter(args.slice(2), ctx)
     const doomed = [...node.clients].filter(
       (other) => isDoomed(factsOf(other), filter) && (other !== client || !filter.skipsMe),
     )
@@ -56,21 +59,23 @@ interface KillFilter {
   id?: number
   type?: ClientType
   user?: User
+  /** Connections that came later are spared (MAXAGE). */
+  connectedBeforeMs?: number
   skipsMe: boolean
 }
 
-function readFilter(words: readonly Bytes[], acl: Acl): KillFilter {
+function readFilter(words: readonly Bytes[], ctx: CommandContext): KillFilter {
   const filter: KillFilter = { skipsMe: true }
   // Check the pairs one by one: a missing value is reported only after errors in the pairs before it.
   for (let i = 0; i < words.length; i += 2) {
     const value = words[i + 1]
     if (value === undefined) throw syntaxError()
-    readOption(filter, asciiLower(words[i]!), value, acl)
+    readOption(filter, asciiLower(words[i]!), value, ctx)
   }
   return filter
 }
 
-function readOption(filter: KillFilter, name: string, value: Bytes, acl: Acl): void {
+function readOption(filter: KillFilter, name: string, value: Bytes, { node, nowMs }: CommandContext): void {
   switch (name) {
     case 'id':
       filter.id = readAtLeast(value, 1, 'ERR client-id should be greater than 0')
@@ -85,7 +90,10 @@ function readOption(filter: KillFilter, name: string, value: Bytes, acl: Acl): v
       filter.localAddress = value
       return
     case 'user':
-      filter.user = userNamed(acl, value)
+      filter.user = userNamed(node.acl, value)
+      return
+    case 'maxage':
+      filter.connectedBeforeMs = (Math.floor(nowMs / 1000) - readMaxAgeSeconds(value) + 1) * 1000
       return
     case 'skipme':
       if (!/^(yes|no)$/i.test(value)) throw syntaxError()
@@ -94,6 +102,13 @@ function readOption(filter: KillFilter, name: string, value: Bytes, acl: Acl): v
     default:
       throw syntaxError()
   }
+}
+
+function readMaxAgeSeconds(text: Bytes): number {
+  const seconds = integerFromText(text)
+  if (seconds === undefined) throw new ReplyError('ERR maxage is not an integer or out of range')
+  if (seconds <= 0) throw new ReplyError('ERR maxage should be greater than 0')
+  return Number(seconds)
 }
 
 function userNamed(acl: Acl, name: Bytes): User {
@@ -107,6 +122,7 @@ interface ConnectionFacts {
   readonly address: Bytes
   readonly localAddress: Bytes
   readonly type: ClientType
+  readonly connectedAtMs: number
   /** Undefined for the connection to a primary, which has no user. */
   readonly userName: Bytes | undefined
 }
@@ -117,12 +133,22 @@ function factsOf(client: Client): ConnectionFacts {
     address: client.address,
     localAddress: localAddress(client),
     type: clientType(client),
+    connectedAtMs: client.connectedAtMs,
     userName: client.user?.name,
   }
 }
 
-function factsOfPeer({ id, type, ip, port, localIp, localPort, userName }: ReplicationPeer): ConnectionFacts {
-  return { id, type, address: hostPort(ip, port), localAddress: hostPort(localIp, localPort), userName }
+function factsOfPeer({
+  id,
+  type,
+  ip,
+  port,
+  localIp,
+  localPort,
+  userName,
+  connectedAtMs,
+}: ReplicationPeer): ConnectionFacts {
+  return { id, type, address: hostPort(ip, port), localAddress: hostPort(localIp, localPort), userName, connectedAtMs }
 }
 
 function isDoomed(facts: ConnectionFacts, filter: KillFilter): boolean {
@@ -130,5 +156,6 @@ function isDoomed(facts: ConnectionFacts, filter: KillFilter): boolean {
   if (filter.localAddress !== undefined && facts.localAddress !== filter.localAddress) return false
   if (filter.id !== undefined && facts.id !== filter.id) return false
   if (filter.type !== undefined && facts.type !== filter.type) return false
+  if (facts.connectedAtMs >= (filter.connectedBeforeMs ?? Infinity)) return false
   return filter.user === undefined || facts.userName === filter.user.name
 }

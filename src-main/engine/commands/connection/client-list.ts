@@ -17,7 +17,7 @@ export const clientList: CommandSpec = {
     since: '2.4.0',
     group: 'connection',
     complexity: 'O(N) where N is the number of client connections',
-    syntax: '[TYPE <NORMAL | MASTER | REPLICA | PUBSUB>{5.0.0}] [ID client-id [client-id ...]]{block id 6.2.0}',
+    syntax: '[TYPE <NORMAL | MASTER | REPLICA | PUBSUB>{client-type 5.0.0}] [ID client-id{6.2.0} [client-id ...]]',
     history: [
       ['2.8.12', 'Shows the `id`.'],
       ['5.0.0', 'Takes `TYPE`.'],
@@ -25,6 +25,9 @@ export const clientList: CommandSpec = {
       ['6.2.0', 'Shows `argv-mem`, `tot-mem`, `laddr` and `redir`; takes `ID`.'],
       ['7.0.0', 'Shows `resp`, `multi-mem`, `rbs` and `rbp`.'],
       ['7.0.3', 'Shows `ssub`.'],
+      ['7.2.0', 'Shows `lib-name` and `lib-ver`.'],
+      ['7.4.0', 'Shows `watch`.'],
+      ['8.0.0', 'Shows `io-thread`.'],
     ],
   },
   run(ctx, args) {

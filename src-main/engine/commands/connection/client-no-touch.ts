@@ -11,7 +11,7 @@ export const clientNoTouch: CommandSpec = {
     since: '7.2.0',
     group: 'connection',
     complexity: 'O(1)',
-    syntax: '<ON | OFF>',
+    syntax: '<ON | OFF>{enabled}',
   },
   run(ctx, args) {
     ctx.client.noTouch = readOnOff(args[2]!)

@@ -12,7 +12,7 @@ export const clientReply: CommandSpec = {
     since: '3.2.0',
     group: 'connection',
     complexity: 'O(1)',
-    syntax: '<ON | OFF | SKIP>',
+    syntax: '<ON | OFF | SKIP>{action}',
   },
   run(ctx, args) {
     const { client, reply } = ctx

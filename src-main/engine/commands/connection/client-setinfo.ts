@@ -8,12 +8,13 @@ export const clientSetinfo: CommandSpec = {
   arity: 4,
   flags: ['noscript', 'loading', 'stale'],
   acl: ['connection'],
+  tips: ['request_policy:all_nodes', 'response_policy:all_succeeded'],
   doc: {
     summary: 'Names the client library and its version.',
     since: '7.2.0',
     group: 'connection',
     complexity: 'O(1)',
-    syntax: '<LIB-NAME libname | LIB-VER libver>',
+    syntax: '<LIB-NAME libname | LIB-VER libver>{attr}',
   },
   run(ctx, args) {
     const [attribute, value] = [asciiLower(args[2]!), args[3]!]

@@ -6,6 +6,7 @@ export const clientSetname: CommandSpec = {
   arity: 3,
   flags: ['noscript', 'loading', 'stale'],
   acl: ['connection'],
+  tips: ['request_policy:all_nodes', 'response_policy:all_succeeded'],
   doc: {
     summary: 'Names the connection; an empty name takes it away.',
     since: '2.6.9',

@@ -14,7 +14,7 @@ export const clientUnblock: CommandSpec = {
     since: '5.0.0',
     group: 'connection',
     complexity: 'O(log N) where N is the number of client connections',
-    syntax: 'client-id [TIMEOUT | ERROR]',
+    syntax: 'client-id [TIMEOUT | ERROR]{unblock-type}',
   },
   run(ctx, args) {
     const reason = asciiLower(args[3])

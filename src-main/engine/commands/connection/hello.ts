@@ -20,13 +20,12 @@ export const helloCommand: CommandSpec = {
     since: '6.0.0',
     group: 'connection',
     complexity: 'O(1)',
-    syntax: '[protover [AUTH username password] [SETNAME clientname]]{arguments}',
+    syntax: '[protover [AUTH username password]{auth} [SETNAME clientname]]{arguments}',
     history: [['6.2.0', 'May be called without a version, and then only tells about the connection.']],
   },
   run(ctx, args) {
     const protocol = args.length > 1 ? readProtocol(args[1]!) : undefined
     obeyOptions(ctx, args)
-    if (!ctx.client.isAuthenticated) throw new ReplyError(NOT_AUTHENTICATED)
     if (protocol !== undefined) ctx.reply.protocol = protocol
     writeServerFacts(ctx)
   },
@@ -43,21 +42,19 @@ function readProtocol(text: Bytes): 2 | 3 {
   return version
 }
 
-/** Handles the options one by one: AUTH and SETNAME take effect before later options are checked (helloCommand). */
+/** Checks all options before any takes effect. The name is only set for a client that is logged in (helloCommand). */
 function obeyOptions({ client, node }: CommandContext, args: readonly Bytes[]): void {
-  for (let i = 2; i < args.length;) {
-    const word = asciiLower(args[i]!)
-    if (word === 'auth' && i + 2 < args.length) {
-      authenticate(client, node, args[i + 1]!, args[i + 2]!, args[0]!)
-      i += 3
-    } else if (word === 'setname' && i + 1 < args.length) {
-      checkClientName(args[i + 1]!, 'Client names')
-      client.name = args[i + 1]!
-      i += 2
-    } else {
-      throw new ReplyError(`ERR Syntax error in HELLO option '${args[i]}'`)
-    }
+  let login: readonly [user: Bytes, password: Bytes] | undefined
+  let name: Bytes | undefined
+  for (let at = 2; at < args.length; at++) {
+    const word = asciiLower(args[at]!)
+    if (word === 'auth' && at + 2 < args.length) login = [args[++at]!, args[++at]!]
+    else if (word === 'setname' && at + 1 < args.length) checkClientName((name = args[++at]!), 'Client names')
+    else throw new ReplyError(`ERR Syntax error in HELLO option '${args[at]}'`)
   }
+  if (login !== undefined) authenticate(client, node, ...login, args[0]!)
+  if (!client.isAuthenticated) throw new ReplyError(NOT_AUTHENTICATED)
+  if (name !== undefined) client.name = name
 }
 
 function writeServerFacts({ client, node, reply }: CommandContext): void {

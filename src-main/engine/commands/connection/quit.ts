@@ -11,6 +11,7 @@ export const quitCommand: CommandSpec = {
     group: 'connection',
     complexity: 'O(1)',
     syntax: '',
+    deprecated: { since: '7.2.0', replacedBy: 'closing the connection' },
   },
   run(ctx) {
     ctx.client.closeAfterReply = true

@@ -2,12 +2,11 @@ import type { Bytes } from '../../../shared/bytes.ts'
 import type { Keyspace } from '../../keyspace/keyspace.ts'
 import type { StringForm } from '../../keyspace/string-form.ts'
 import { copyValue, stringEncoding, type Value } from '../../keyspace/value.ts'
-import { ReplyError } from '../../reply-error.ts'
 import { isKeyword } from '../arguments/keyword.ts'
 import type { CommandSpec } from '../command.ts'
 import type { CommandContext } from '../context.ts'
 import { syntaxError } from '../reply-errors.ts'
-import { isClusterMode, readDatabaseIndex, sameObject } from './helpers/other-database.ts'
+import { readDatabaseIndex, sameObject } from './helpers/other-database.ts'
 
 export const copy: CommandSpec = {
   name: 'copy',
@@ -58,7 +57,5 @@ function readOptions(ctx: CommandContext, args: readonly Bytes[]): { replace: bo
     else throw syntaxError()
   }
   if (index === undefined) return { replace, target: ctx.db }
-  if (index !== 0 && isClusterMode(ctx))
-    throw new ReplyError('ERR Copying to another database is not allowed in cluster mode')
   return { replace, target: ctx.node.databases[index]! }
 }

@@ -1,5 +1,5 @@
 import type { CommandSpec } from '../command.ts'
-import { checkFlushMode } from './helpers/flushing.ts'
+import { checkFlushMode, flush } from './helpers/flushing.ts'
 
 export const flushall: CommandSpec = {
   name: 'flushall',
@@ -12,7 +12,7 @@ export const flushall: CommandSpec = {
     since: '1.0.0',
     group: 'server',
     complexity: 'O(N) in keys',
-    syntax: '[ASYNC{4.0.0} | SYNC{6.2.0}]{async}',
+    syntax: '[ASYNC{4.0.0} | SYNC{6.2.0}]{flush-type}',
     history: [
       ['4.0.0', 'Takes `ASYNC`.'],
       ['6.2.0', 'Takes `SYNC`.'],
@@ -22,7 +22,7 @@ export const flushall: CommandSpec = {
     checkFlushMode(args)
     ctx.node.replication.abandonSnapshot()
     ctx.node.tracking.flushing(() => {
-      for (const database of ctx.node.databases) database.clear()
+      for (const database of ctx.node.databases) flush(ctx, database, args)
     })
     ctx.node.persistence.flushed()
     // Replicas must flush even if this node was empty, because they may still have keys (flushAllDataAndResetRDB).

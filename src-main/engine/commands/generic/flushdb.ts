@@ -1,5 +1,5 @@
 import type { CommandSpec } from '../command.ts'
-import { checkFlushMode } from './helpers/flushing.ts'
+import { checkFlushMode, flush } from './helpers/flushing.ts'
 
 export const flushdb: CommandSpec = {
   name: 'flushdb',
@@ -12,7 +12,7 @@ export const flushdb: CommandSpec = {
     since: '1.0.0',
     group: 'server',
     complexity: 'O(N) in keys',
-    syntax: '[ASYNC{4.0.0} | SYNC{6.2.0}]{async}',
+    syntax: '[ASYNC{4.0.0} | SYNC{6.2.0}]{flush-type}',
     history: [
       ['4.0.0', 'Takes `ASYNC`.'],
       ['6.2.0', 'Takes `SYNC`.'],
@@ -20,7 +20,7 @@ export const flushdb: CommandSpec = {
   },
   run(ctx, args) {
     checkFlushMode(args)
-    ctx.node.tracking.flushing(() => void ctx.db.clear())
+    ctx.node.tracking.flushing(() => flush(ctx, ctx.db, args))
     // Replicas must flush even if this node was empty, because they may still have keys (flushdbCommand, forceCommandPropagation).
     ctx.propagateAs = [args]
     ctx.reply.ok()

@@ -8,7 +8,7 @@ export const randomkey: CommandSpec = {
   arity: 1,
   flags: ['touches_arbitrary_keys', 'readonly'],
   acl: ['keyspace'],
-  tips: ['request_policy:all_shards', 'nondeterministic_output'],
+  tips: ['request_policy:all_shards', 'response_policy:special', 'nondeterministic_output'],
   doc: {
     summary: 'Names a key drawn at random.',
     since: '1.0.0',

@@ -7,7 +7,7 @@ export const scan: CommandSpec = {
   arity: -2,
   flags: ['touches_arbitrary_keys', 'readonly'],
   acl: ['keyspace'],
-  tips: ['nondeterministic_output', 'request_policy:special'],
+  tips: ['nondeterministic_output', 'request_policy:special', 'response_policy:special'],
   doc: {
     summary: 'Walks over the keys of the database, a few per call.',
     since: '2.8.0',

@@ -14,7 +14,7 @@ export const sort: CommandSpec = {
     group: 'generic',
     complexity: 'O(N+M*log(M)) for N elements and M returned',
     syntax:
-      'key [BY pattern{#1}] [LIMIT offset count] [GET pattern [GET pattern ...]{#1}] [ASC | DESC]{order} [ALPHA]{sorting} [STORE destination{#2}]',
+      'key [BY pattern{by-pattern #1}] [LIMIT offset count]{limit} [GET pattern{get-pattern #1} [GET pattern ...]] [ASC | DESC]{order} [ALPHA{sorting}] [STORE destination{#2}]',
   },
   findKeys: sortKeyIndexes,
   run: (ctx, args) => sortKey(ctx, args, false),

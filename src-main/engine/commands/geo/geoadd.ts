@@ -18,7 +18,7 @@ export const geoadd: CommandSpec = {
     group: 'geo',
     complexity: 'O(log(N)) for each item added, where N is the number of elements in the sorted set.',
     syntax:
-      'key [NX | XX]{condition 6.2.0} [CH]{change 6.2.0} longitude latitude member [longitude latitude member ...]',
+      'key [NX | XX]{condition 6.2.0} [CH{change 6.2.0}] longitude latitude member [longitude latitude member ...]{data}',
     history: [['6.2.0', 'Takes `NX`, `XX` and `CH`.']],
   },
   run(ctx, args) {

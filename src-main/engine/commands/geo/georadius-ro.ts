@@ -14,9 +14,12 @@ export const georadiusRo: CommandSpec = {
     complexity:
       'O(N+log(M)) where N is the number of elements inside the bounding box of the circular area delimited by center and radius and M is the number of items inside the index.',
     syntax:
-      'key longitude latitude radius <M | KM | FT | MI>{unit} [WITHCOORD] [WITHDIST] [WITHHASH] [COUNT count [ANY]{6.2.0}]{count} [ASC | DESC]{order}',
+      'key longitude latitude radius <M | KM | FT | MI>{unit} [WITHCOORD] [WITHDIST] [WITHHASH] [COUNT count [ANY{6.2.0}]]{count-block} [ASC | DESC]{order}',
     deprecated: { since: '6.2.0', replacedBy: '`GEOSEARCH`, with `FROMLONLAT` and `BYRADIUS`' },
-    history: [['6.2.0', '`COUNT` takes `ANY`.']],
+    history: [
+      ['6.2.0', 'Takes `ANY`.'],
+      ['7.0.0', 'Units may be in upper case.'],
+    ],
   },
   run: (ctx, args) => searchAround(ctx, args, { kind: 'georadius', mayStore: false }),
 }

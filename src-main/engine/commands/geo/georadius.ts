@@ -9,8 +9,18 @@ export const georadius: CommandSpec = {
   acl: ['geo'],
   keys: [
     { flags: ['RO', 'access'], begin: { index: 1 }, find: { lastKey: 0, step: 1, limit: 0 } },
-    { flags: ['OW', 'update'], begin: { keyword: 'STORE', startFrom: 6 }, find: { lastKey: 0, step: 1, limit: 0 } },
-    { flags: ['OW', 'update'], begin: { keyword: 'STOREDIST', startFrom: 6 }, find: { lastKey: 0, step: 1, limit: 0 } },
+    {
+      notes: 'The option may be repeated, and then the last one counts.',
+      flags: ['OW', 'update', 'incomplete'],
+      begin: { keyword: 'STORE', startFrom: 6 },
+      find: { lastKey: 0, step: 1, limit: 0 },
+    },
+    {
+      notes: 'The option may be repeated, and then the last one counts.',
+      flags: ['OW', 'update', 'incomplete'],
+      begin: { keyword: 'STOREDIST', startFrom: 6 },
+      find: { lastKey: 0, step: 1, limit: 0 },
+    },
   ],
   doc: {
     summary: 'Finds, and may store, the members within a radius of a point.',
@@ -19,7 +29,7 @@ export const georadius: CommandSpec = {
     complexity:
       'O(N+log(M)) where N is the number of elements inside the bounding box of the circular area delimited by center and radius and M is the number of items inside the index.',
     syntax:
-      'key longitude latitude radius <M | KM | FT | MI>{unit} [WITHCOORD] [WITHDIST] [WITHHASH] [COUNT count [ANY]{6.2.0}]{count} [ASC | DESC]{order} [STORE key] [STOREDIST key]',
+      'key longitude latitude radius <M | KM | FT | MI>{unit} [WITHCOORD] [WITHDIST] [WITHHASH] [COUNT count [ANY{6.2.0}]]{count-block} [ASC | DESC]{order} [STORE key{storekey} | STOREDIST key{storedistkey}]{store}',
     deprecated: { since: '6.2.0', replacedBy: '`GEOSEARCH` or `GEOSEARCHSTORE`, with `FROMLONLAT` and `BYRADIUS`' },
     history: [
       ['6.2.0', '`COUNT` takes `ANY`.'],

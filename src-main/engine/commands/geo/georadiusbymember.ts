@@ -9,8 +9,18 @@ export const georadiusbymember: CommandSpec = {
   acl: ['geo'],
   keys: [
     { flags: ['RO', 'access'], begin: { index: 1 }, find: { lastKey: 0, step: 1, limit: 0 } },
-    { flags: ['OW', 'update'], begin: { keyword: 'STORE', startFrom: 5 }, find: { lastKey: 0, step: 1, limit: 0 } },
-    { flags: ['OW', 'update'], begin: { keyword: 'STOREDIST', startFrom: 5 }, find: { lastKey: 0, step: 1, limit: 0 } },
+    {
+      notes: 'The option may be repeated, and then the last one counts.',
+      flags: ['OW', 'update', 'incomplete'],
+      begin: { keyword: 'STORE', startFrom: 5 },
+      find: { lastKey: 0, step: 1, limit: 0 },
+    },
+    {
+      notes: 'The option may be repeated, and then the last one counts.',
+      flags: ['OW', 'update', 'incomplete'],
+      begin: { keyword: 'STOREDIST', startFrom: 5 },
+      find: { lastKey: 0, step: 1, limit: 0 },
+    },
   ],
   doc: {
     summary: 'Finds, and may store, the members within a radius of another member.',
@@ -19,9 +29,12 @@ export const georadiusbymember: CommandSpec = {
     complexity:
       'O(N+log(M)) where N is the number of elements inside the bounding box of the circular area delimited by center and radius and M is the number of items inside the index.',
     syntax:
-      'key member radius <M | KM | FT | MI>{unit} [WITHCOORD] [WITHDIST] [WITHHASH] [COUNT count [ANY]]{count} [ASC | DESC]{order} [STORE key] [STOREDIST key]',
+      'key member radius <M | KM | FT | MI>{unit} [WITHCOORD] [WITHDIST] [WITHHASH] [COUNT count [ANY]]{count-block} [ASC | DESC]{order} [STORE key{storekey} | STOREDIST key{storedistkey}]{store}',
     deprecated: { since: '6.2.0', replacedBy: '`GEOSEARCH` or `GEOSEARCHSTORE`, with `FROMMEMBER` and `BYRADIUS`' },
-    history: [['7.0.0', 'Units may be in upper case.']],
+    history: [
+      ['6.2.0', 'Takes `ANY`.'],
+      ['7.0.0', 'Units may be in upper case.'],
+    ],
   },
   findKeys: (args) => radiusKeyIndexes(args, 5),
   run: (ctx, args) => searchAround(ctx, args, { kind: 'georadiusbymember', mayStore: true }),

@@ -12,7 +12,7 @@ export const hexpiretime: CommandSpec = {
     since: '7.4.0',
     group: 'hash',
     complexity: 'O(N) in fields named',
-    syntax: 'key FIELDS numfields field [field ...]',
+    syntax: 'key <FIELDS numfields field [field ...]>{fields}',
   },
   run: (ctx, args) => replyFieldTimes(ctx, args, (atMs) => Math.floor((atMs + 999) / 1000)),
 }

@@ -1,40 +1,43 @@
+import { asciiLower } from '../../../shared/ascii.ts'
 import type { Bytes } from '../../../shared/bytes.ts'
 import type { HashValue } from '../../keyspace/types/hash-value.ts'
-import { firstKey, type CommandSpec } from '../command.ts'
+import { notedKey, type CommandSpec } from '../command.ts'
 import type { CommandContext } from '../context.ts'
-import { readFieldDeadlineMs } from './helpers/field-deadline.ts'
-import { readFieldRequest } from './helpers/field-options.ts'
+import { FIELD_EXPIRY_UNITS, readFieldDeadlineMs, readFields } from './helpers/field-arguments.ts'
 import { hashShrunk, hashToChange } from './helpers/hash-key.ts'
 
-/** From Redis 8.0 and Valkey 9.0. Key events are Valkey's; for expired fields, Redis sends `hdel`. */
 export const hgetex: CommandSpec = {
   name: 'hgetex',
   arity: -5,
   flags: ['write', 'fast'],
   acl: ['hash'],
-  keys: firstKey('RW', 'access', 'update'),
+  keys: notedKey('A changed expiry is a change of the key.', 'RW', 'access', 'update'),
   doc: {
     summary: 'Reads fields of a hash and may change or take off their expiry.',
-    since: '9.0.0',
+    since: '8.0.0',
     group: 'hash',
     complexity: 'O(N) in fields named',
     syntax:
-      'key [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | PERSIST]{expiration} FIELDS numfields field [field ...]',
+      'key [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | PERSIST]{expiration} <FIELDS numfields field [field ...]>{fields}',
   },
   run(ctx, args) {
     const key = args[1]!
-    const { options, operands: fields } = readFieldRequest(args, 1, ['persist'])
     const hash = hashToChange(ctx.db, key)
-    const { expiry } = options
-    const atMs =
-      typeof expiry === 'object' ? readFieldDeadlineMs(expiry.text, expiry.unit, ctx.nowMs, 'hgetex') : undefined
-    if (hash !== undefined && expiry !== undefined) ctx.db.beforeChange(key)
+    const word = asciiLower(args[2]!)
+    const unit = FIELD_EXPIRY_UNITS.get(word)
+    const atMs = unit && readFieldDeadlineMs(ctx, args[3]!, unit, 'hgetex')
+    const hasOption = unit !== undefined || word === 'persist'
+    const fields = readFields(args, unit !== undefined ? 4 : hasOption ? 3 : 2)
+    if (hash !== undefined && hasOption) {
+      ctx.db.beforeChange(key)
+      hash.expectExpiries()
+    }
     ctx.propagateAs = []
     ctx.reply.array(fields.length)
     const isPast = atMs !== undefined && atMs <= ctx.nowMs && !ctx.db.isReplica
     const changed = fields.filter((field) => {
       ctx.reply.bulkOrNil(hash?.get(field))
-      return hash?.has(field) === true && expiry !== undefined && change(hash, field, isPast ? 'remove' : atMs)
+      return hash?.has(field) === true && hasOption && change(hash, field, isPast ? 'remove' : atMs)
     })
     if (changed.length > 0) tell(ctx, key, hash!, changed, isPast ? 'remove' : atMs)
   },
@@ -59,7 +62,8 @@ function tell(
   const named = ['FIELDS', String(fields.length), ...fields]
   if (what === 'remove') {
     ctx.propagateAs = [['HDEL', key, ...fields]]
-    return hashShrunk(db, key, hash, 'hexpired')
+    ctx.node.stats.expiredFields += fields.length
+    return hashShrunk(db, key, hash, 'hdel')
   }
   ctx.propagateAs = [what === undefined ? ['HPERSIST', key, ...named] : ['HPEXPIREAT', key, String(what), ...named]]
   if (what === undefined) db.touched(key)

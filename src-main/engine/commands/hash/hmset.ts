@@ -13,7 +13,7 @@ export const hmset: CommandSpec = {
     since: '2.0.0',
     group: 'hash',
     complexity: 'O(N) in fields',
-    syntax: 'key field value [field value ...]',
+    syntax: 'key field value [field value ...]{data}',
     deprecated: { since: '4.0.0', replacedBy: '`HSET`' },
   },
   run(ctx, args) {

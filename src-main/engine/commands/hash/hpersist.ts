@@ -13,7 +13,7 @@ export const hpersist: CommandSpec = {
     since: '7.4.0',
     group: 'hash',
     complexity: 'O(N) in fields named',
-    syntax: 'key FIELDS numfields field [field ...]',
+    syntax: 'key <FIELDS numfields field [field ...]>{fields}',
   },
   run(ctx, args) {
     const key = args[1]!

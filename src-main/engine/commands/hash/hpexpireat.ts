@@ -4,7 +4,7 @@ import { expireFields } from './helpers/field-expiring.ts'
 export const hpexpireat: CommandSpec = {
   name: 'hpexpireat',
   arity: -6,
-  flags: ['write', 'denyoom', 'fast'],
+  flags: ['write', 'fast'],
   acl: ['hash'],
   keys: firstKey('RW', 'update'),
   doc: {
@@ -12,7 +12,7 @@ export const hpexpireat: CommandSpec = {
     since: '7.4.0',
     group: 'hash',
     complexity: 'O(N) in fields named',
-    syntax: 'key unix-time-milliseconds [NX | XX | GT | LT] FIELDS numfields field [field ...]',
+    syntax: 'key unix-time-milliseconds [NX | XX | GT | LT]{condition} <FIELDS numfields field [field ...]>{fields}',
   },
   run: (ctx, args) => expireFields(ctx, args, { seconds: false, absolute: true }, 'hpexpireat'),
 }

@@ -13,7 +13,7 @@ export const hset: CommandSpec = {
     since: '2.0.0',
     group: 'hash',
     complexity: 'O(1) per field',
-    syntax: 'key field value [field value ...]',
+    syntax: 'key field value [field value ...]{data}',
     history: [['4.0.0', 'Takes several fields.']],
   },
   run(ctx, args) {

@@ -2,21 +2,19 @@ import type { Bytes } from '../../../shared/bytes.ts'
 import { HashValue } from '../../keyspace/types/hash-value.ts'
 import { firstKey, type CommandSpec } from '../command.ts'
 import type { CommandContext } from '../context.ts'
-import { readFieldDeadlineMs } from './helpers/field-deadline.ts'
-import { type FieldOptions, readFieldRequest } from './helpers/field-options.ts'
 import { hashToChange } from './helpers/hash-key.ts'
+import { type HsetexOptions, readHsetex } from './helpers/hsetex-options.ts'
 import { replicatedFields } from './helpers/replicated-fields.ts'
 
-/** From Redis 8.0 and Valkey 9.0, which also has NX and XX. Key events are Valkey's; for expired fields, Redis sends `hdel`. */
 export const hsetex: CommandSpec = {
   name: 'hsetex',
   arity: -6,
   flags: ['write', 'denyoom', 'fast'],
   acl: ['hash'],
-  keys: firstKey('RW', 'insert'),
+  keys: firstKey('RW', 'update'),
   doc: {
     summary: 'Sets fields of a hash that run out together.',
-    since: '9.0.0',
+    since: '8.0.0',
     group: 'hash',
     complexity: 'O(N) in fields',
     syntax:
@@ -24,12 +22,11 @@ export const hsetex: CommandSpec = {
   },
   run(ctx, args) {
     const key = args[1]!
-    const { options, operands } = readFieldRequest(args, 2, ['nx', 'xx', 'fnx', 'fxx', 'keepttl'])
+    const { options, pairs: operands } = readHsetex(ctx, args)
     const hash = hashToChange(ctx.db, key)
     if (options.key !== undefined && (hash !== undefined) !== (options.key === 'xx')) return ctx.reply.integer(0)
     const { expiry } = options
-    const atMs =
-      typeof expiry === 'object' ? readFieldDeadlineMs(expiry.text, expiry.unit, ctx.nowMs, 'hsetex') : undefined
+    const atMs = expiry === 'keepttl' ? undefined : expiry
     if (!allFieldsFit(hash, operands, options)) return ctx.reply.integer(0)
     // A replica never decides that something has expired; its primary does.
     if (atMs !== undefined && atMs <= ctx.nowMs && !ctx.db.isReplica) removeFields(ctx, key, hash, operands)
@@ -38,7 +35,7 @@ export const hsetex: CommandSpec = {
   },
 }
 
-function allFieldsFit(hash: HashValue | undefined, operands: readonly Bytes[], { fields }: FieldOptions): boolean {
+function allFieldsFit(hash: HashValue | undefined, operands: readonly Bytes[], { fields }: HsetexOptions): boolean {
   return (
     fields === undefined ||
     operands.every((field, at) => at % 2 === 1 || (hash?.has(field) ?? false) === (fields === 'fxx'))
@@ -70,11 +67,14 @@ function setFields(
 /** Handles an expiry in the past: fields that exist are removed. */
 function removeFields(ctx: CommandContext, key: Bytes, hash: HashValue | undefined, operands: readonly Bytes[]): void {
   const { db } = ctx
-  if (hash !== undefined) db.beforeChange(key)
+  if (hash === undefined) db.notify('new', 'new', key)
+  else db.beforeChange(key)
+  hash?.expectExpiries()
+  ctx.node.stats.expiredFields += operands.length / 2
   const removed = operands.filter((field, at) => at % 2 === 0 && hash?.delete(field) === true)
-  if (removed.length > 0) db.touched(key)
+  db.touched(key)
   ctx.propagateAs = removed.length === 0 ? [] : [['HDEL', key, ...removed]]
-  for (const event of ['hset', 'hexpire', 'hexpired']) db.notify('hash', event, key)
+  for (const event of ['hset', 'hdel']) db.notify('hash', event, key)
   if (hash?.size === 0) db.deleteAndNotify(key)
   else if (hash === undefined) db.notify('generic', 'del', key)
 }

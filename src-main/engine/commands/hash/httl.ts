@@ -6,13 +6,14 @@ export const httl: CommandSpec = {
   arity: -5,
   flags: ['readonly', 'fast'],
   acl: ['hash'],
+  tips: ['nondeterministic_output'],
   keys: firstKey('RO', 'access'),
   doc: {
     summary: 'Tells in how many seconds fields of a hash run out.',
     since: '7.4.0',
     group: 'hash',
     complexity: 'O(N) in fields named',
-    syntax: 'key FIELDS numfields field [field ...]',
+    syntax: 'key <FIELDS numfields field [field ...]>{fields}',
   },
   run: (ctx, args) => replyFieldTimes(ctx, args, (atMs) => Math.floor((atMs - ctx.nowMs + 999) / 1000)),
 }

@@ -26,6 +26,10 @@ export const pfdebug: CommandSpec = {
   },
   run(ctx, args) {
     const key = args[2]!
+    if (asciiLower(args[1]!) === 'simd') {
+      if (!['on', 'off'].includes(asciiLower(key))) throw new ReplyError('ERR Argument must be ON or OFF')
+      return ctx.reply.simple('disabled')
+    }
     const inspected = existingHyperLogLog(ctx, key)
     if (inspected === undefined) throw new ReplyError('ERR The specified key does not exist')
     const inspection = INSPECTIONS.get(asciiLower(args[1]!))

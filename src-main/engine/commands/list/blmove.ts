@@ -6,7 +6,7 @@ import { readListEnd } from './helpers/list-key.ts'
 export const blmove: CommandSpec = {
   name: 'blmove',
   arity: 6,
-  flags: ['write', 'denyoom', 'noscript', 'blocking'],
+  flags: ['write', 'denyoom', 'blocking'],
   acl: ['list'],
   keys: [
     { flags: ['RW', 'access', 'delete'], begin: { index: 1 }, find: { lastKey: 0, step: 1, limit: 0 } },
@@ -22,7 +22,7 @@ export const blmove: CommandSpec = {
   run(ctx, args) {
     const [from, to] = [args[1]!, args[2]!]
     const [fromEnd, toEnd] = [readListEnd(args[3]!), readListEnd(args[4]!)]
-    const timeoutMs = readBlockingTimeoutMs(args[5]!)
+    const timeoutMs = readBlockingTimeoutMs(args[5]!, ctx.nowMs)
     moveOrWait(ctx, { from, to, fromEnd, toEnd, timeoutMs, propagateAs: ['LMOVE', from, to, args[3]!, args[4]!] })
   },
 }

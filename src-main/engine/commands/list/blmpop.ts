@@ -19,7 +19,7 @@ export const blmpop: CommandSpec = {
   },
   run(ctx, args) {
     const { keys, where, count } = readMultiPop(args, 2, readListEnd)
-    const timeoutMs = readBlockingTimeoutMs(args[1]!)
+    const timeoutMs = readBlockingTimeoutMs(args[1]!, ctx.nowMs)
     popOrWait(ctx, keys, timeoutMs, (key) => popSeveralWithKey(ctx, key, where, count))
   },
 }

@@ -4,7 +4,7 @@ import { blockingPop } from './helpers/blocking-pop.ts'
 export const blpop: CommandSpec = {
   name: 'blpop',
   arity: -3,
-  flags: ['write', 'noscript', 'blocking'],
+  flags: ['write', 'blocking'],
   acl: ['list'],
   keys: [{ flags: ['RW', 'access', 'delete'], begin: { index: 1 }, find: { lastKey: -2, step: 1, limit: 0 } }],
   doc: {

@@ -5,7 +5,7 @@ import { moveOrWait } from './helpers/blocking-move.ts'
 export const brpoplpush: CommandSpec = {
   name: 'brpoplpush',
   arity: 4,
-  flags: ['write', 'denyoom', 'noscript', 'blocking'],
+  flags: ['write', 'denyoom', 'blocking'],
   acl: ['list'],
   keys: [
     { flags: ['RW', 'access', 'delete'], begin: { index: 1 }, find: { lastKey: 0, step: 1, limit: 0 } },
@@ -23,7 +23,7 @@ export const brpoplpush: CommandSpec = {
   },
   run(ctx, args) {
     const [from, to] = [args[1]!, args[2]!]
-    const timeoutMs = readBlockingTimeoutMs(args[3]!)
+    const timeoutMs = readBlockingTimeoutMs(args[3]!, ctx.nowMs)
     moveOrWait(ctx, { from, to, fromEnd: 'tail', toEnd: 'head', timeoutMs, propagateAs: ['RPOPLPUSH', from, to] })
   },
 }

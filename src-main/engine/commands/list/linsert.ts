@@ -27,6 +27,7 @@ export const linsert: CommandSpec = {
       ctx.reply.integer(0)
       return
     }
+    list.expect([args[4]!])
     const pivot = indexOf(list, args[3]!)
     if (pivot === -1) {
       ctx.reply.integer(-1)

@@ -1,7 +1,7 @@
 import type { Bytes } from '../../../shared/bytes.ts'
 import type { ListValue } from '../../keyspace/types/list-value.ts'
 import { ReplyError } from '../../reply-error.ts'
-import { readAtLeast, readInteger } from '../arguments/integer.ts'
+import { readAtLeast, readNegatable } from '../arguments/integer.ts'
 import { isKeyword } from '../arguments/keyword.ts'
 import { firstKey, type CommandSpec } from '../command.ts'
 import { syntaxError } from '../reply-errors.ts'
@@ -69,7 +69,7 @@ function readSearch(args: readonly Bytes[]): PositionSearch {
 }
 
 function readRank(text: Bytes): number {
-  const rank = readInteger(text)
+  const rank = readNegatable(text)
   if (rank !== 0) return rank
   throw new ReplyError(
     "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use negative to start from the end of the list",

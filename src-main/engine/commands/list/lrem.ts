@@ -1,4 +1,4 @@
-import { readInteger } from '../arguments/integer.ts'
+import { readNegatable } from '../arguments/integer.ts'
 import { firstKey, type CommandSpec } from '../command.ts'
 import { existingList, listShrunk } from './helpers/list-key.ts'
 
@@ -17,7 +17,7 @@ export const lrem: CommandSpec = {
     syntax: 'key count element',
   },
   run(ctx, args) {
-    const count = readInteger(args[2]!)
+    const count = readNegatable(args[2]!)
     const key = args[1]!
     const list = existingList(ctx.db, key)
     if (list === undefined) {

@@ -21,10 +21,12 @@ export const lset: CommandSpec = {
     const list = existingList(ctx.db, key)
     if (list === undefined) throw noSuchKey()
     const index = readInteger(args[2]!)
+    list.expect([args[3]!])
     const at = index < 0 ? list.length + index : index
     if (at < 0 || at >= list.length) throw outOfRange()
     ctx.db.beforeChange(key)
     list.set(at, args[3]!)
+    list.shrunk()
     ctx.db.touched(key)
     ctx.db.notify('list', 'lset', key)
     ctx.reply.ok()

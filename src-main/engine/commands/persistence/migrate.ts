@@ -1,6 +1,7 @@
 import { asciiLower } from '../../../shared/ascii.ts'
 import type { Bytes } from '../../../shared/bytes.ts'
 import { migrateKeys, NO_KEY } from '../../replication/migrate/migration.ts'
+import { noteWrite } from '../../client/last-write.ts'
 import { ReplyError } from '../../reply-error.ts'
 import type { KeySpec } from '../any-command.ts'
 import { readInteger } from '../arguments/integer.ts'
@@ -34,7 +35,7 @@ export const migrateCommand: CommandSpec = {
     group: 'generic',
     complexity: 'That of DUMP and DEL here and of RESTORE there, and O(N) to send the data',
     syntax:
-      'host port <key | ""{empty_string}>{key_or_empty_string} destination-db timeout{integer} [COPY]{3.0.0} [REPLACE]{3.0.0} [[AUTH password{4.0.7}] | [AUTH2 username password]{6.0.0}]{authentication} [KEYS key [key ...]{3.0.6}]',
+      'host port <key | ""{empty-string}>{key-selector} destination-db timeout{integer} [COPY{3.0.0}] [REPLACE{3.0.0}] [AUTH password{auth 4.0.7} | <AUTH2 username password>{auth2 6.0.0}]{authentication} [KEYS key{keys 3.0.6} [key ...]]',
     history: [
       ['3.0.0', 'Takes `COPY` and `REPLACE`.'],
       ['3.0.6', 'Takes `KEYS`.'],
@@ -54,10 +55,7 @@ interface MigrateOptions {
   keyCount: number
 }
 
-/**
- * Runs MIGRATE, which waits for another server. Redis serves nobody in the meantime. Here, only this client waits,
- * so a key is deleted only if it hasn't changed since it was sent (see `migrateKeys`).
- */
+/** Runs MIGRATE, which waits for another server. So do the writes of other clients (see `migrateKeys`). */
 function migrate(ctx: CommandContext, args: readonly Bytes[]): void {
   const options = readOptions(args)
   const timeoutMs = readInteger(args[5]!)
@@ -68,8 +66,9 @@ function migrate(ctx: CommandContext, args: readonly Bytes[]): void {
   const keys = args.slice(options.firstKey, options.firstKey + options.keyCount).filter((key) => ctx.db.has(key))
   ctx.propagateAs = []
   if (keys.length === 0) return ctx.reply.simple(NO_KEY)
-  const resume = ctx.client.suspend()
+  const resume = ctx.client.suspend({ isAtomic: true })
   const { client, node, db, reply } = ctx
+  const { isSilenced } = client
   void migrateKeys({
     node,
     db,
@@ -83,9 +82,15 @@ function migrate(ctx: CommandContext, args: readonly Bytes[]): void {
     replace: options.replace,
     credentials: options.credentials,
   }).then((outcome) => {
+    if (!options.copy) noteWrite(client, node)
+    const written = reply.length
     if (outcome === undefined) reply.ok()
     else if (outcome === NO_KEY) reply.simple(outcome)
-    else reply.error(outcome)
+    else {
+      node.stats.countError(outcome)
+      reply.error(outcome)
+    }
+    if (isSilenced) reply.truncate(written)
     resume()
     client.scheduleFlush()
   })

@@ -1,3 +1,4 @@
+import { ReplyError } from '../../reply-error.ts'
 import { type CommandSpec, allKeys } from '../command.ts'
 
 export const ssubscribeCommand: CommandSpec = {
@@ -14,6 +15,8 @@ export const ssubscribeCommand: CommandSpec = {
     syntax: 'shardchannel [shardchannel ...]',
   },
   run(ctx, args) {
+    if (ctx.client.lastCommand === 'exec')
+      throw new ReplyError("ERR SSUBSCRIBE isn't allowed for a DENY BLOCKING client")
     for (const channel of args.slice(1)) ctx.node.pubsub.subscribe(ctx.client, 'shard', channel)
   },
 }

@@ -1,3 +1,4 @@
+import { FIELD_EXPIRIES } from '../../replication/rdb/field-expiries.ts'
 import { asciiLower } from '../../../shared/ascii.ts'
 import type { Bytes } from '../../../shared/bytes.ts'
 import { ReplicaFacts } from '../../replication/replica-facts.ts'
@@ -67,6 +68,7 @@ function note(facts: ReplicaFacts, option: Bytes, asWritten: Bytes, value: Bytes
 function noteCapability(facts: ReplicaFacts, capability: Bytes): void {
   if (capability === 'eof') facts.understandsEofMark = true
   else if (capability === 'psync2') facts.understandsPsync2 = true
+  else if (capability === FIELD_EXPIRIES) facts.readsFieldExpiries = true
 }
 
 function readFlag(value: Bytes): boolean {

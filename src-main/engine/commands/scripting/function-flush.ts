@@ -14,7 +14,7 @@ export const functionFlush: CommandSpec = {
     since: '7.0.0',
     group: 'scripting',
     complexity: 'O(N) where N is the number of functions deleted',
-    syntax: '[ASYNC | SYNC]{async}',
+    syntax: '[ASYNC | SYNC]{flush-type}',
   },
   run(ctx, args) {
     if (args.length > 3) throw subcommandSyntax(args)

@@ -4,7 +4,7 @@ import { ReplyError } from '../../reply-error.ts'
 import type { RestorePolicy } from '../../scripting/function-libraries.ts'
 import type { CommandSpec } from '../command.ts'
 import { subcommandSyntax } from '../reply-errors.ts'
-import { readFunctionPayload } from './helpers/function-payload.ts'
+import { dumpFunctions, readFunctionPayload } from './helpers/function-payload.ts'
 
 export const functionRestore: CommandSpec = {
   name: 'restore',
@@ -22,8 +22,10 @@ export const functionRestore: CommandSpec = {
   run(ctx, args) {
     if (args.length > 4) throw subcommandSyntax(args)
     const policy = readPolicy(args[3])
-    ctx.node.scripting.functions.restore(readFunctionPayload(args[2]!), policy)
-    ctx.propagateAs = [args]
+    const sources = readFunctionPayload(args[2]!)
+    ctx.node.scripting.functions.restore(sources, policy)
+    // Replicas refuse a payload of a later version than their own.
+    ctx.propagateAs = [args.with(2, dumpFunctions(sources))]
     ctx.reply.ok()
   },
 }

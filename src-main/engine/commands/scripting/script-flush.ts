@@ -13,7 +13,7 @@ export const scriptFlush: CommandSpec = {
     since: '2.6.0',
     group: 'scripting',
     complexity: 'O(N) with N being the number of scripts in cache',
-    syntax: '[ASYNC | SYNC]{async 6.2.0}',
+    syntax: '[ASYNC | SYNC]{flush-type 6.2.0}',
     history: [['6.2.0', 'Takes `ASYNC` and `SYNC`.']],
   },
   run(ctx, args) {

@@ -3,7 +3,7 @@ import { findKeys } from './helpers/command-keys.ts'
 
 export const commandGetkeys: CommandSpec = {
   name: 'getkeys',
-  arity: -4,
+  arity: -3,
   flags: ['loading', 'stale'],
   acl: ['connection'],
   doc: {
@@ -11,7 +11,7 @@ export const commandGetkeys: CommandSpec = {
     since: '2.8.13',
     group: 'server',
     complexity: 'O(N) where N is the number of arguments to the command',
-    syntax: '',
+    syntax: 'command [arg [arg ...]]',
   },
   run(ctx, args) {
     ctx.reply.bulks(findKeys(ctx, args.slice(2)).map(({ key }) => key))

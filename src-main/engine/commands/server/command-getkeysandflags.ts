@@ -3,7 +3,7 @@ import { findKeys } from './helpers/command-keys.ts'
 
 export const commandGetkeysandflags: CommandSpec = {
   name: 'getkeysandflags',
-  arity: -4,
+  arity: -3,
   flags: ['loading', 'stale'],
   acl: ['connection'],
   doc: {
@@ -11,7 +11,7 @@ export const commandGetkeysandflags: CommandSpec = {
     since: '7.0.0',
     group: 'server',
     complexity: 'O(N) where N is the number of arguments to the command',
-    syntax: '',
+    syntax: 'command [arg [arg ...]]',
   },
   run(ctx, args) {
     const { reply } = ctx

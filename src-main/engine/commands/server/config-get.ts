@@ -12,7 +12,7 @@ export const configGet: CommandSpec = {
     since: '2.0.0',
     group: 'server',
     complexity: 'O(N) when N is the number of configuration parameters provided',
-    syntax: 'parameter [parameter ...]{block}',
+    syntax: 'parameter [parameter ...]',
     history: [['7.0.0', 'Takes several parameters or patterns.']],
   },
   run(ctx, args) {

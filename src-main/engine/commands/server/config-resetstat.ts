@@ -5,6 +5,7 @@ export const configResetstat: CommandSpec = {
   arity: 2,
   flags: ['admin', 'noscript', 'loading', 'stale'],
   acl: [],
+  tips: ['request_policy:all_nodes', 'response_policy:all_succeeded'],
   doc: {
     summary: 'Sets the counters of INFO to zero.',
     since: '2.0.0',

@@ -5,6 +5,7 @@ export const configRewrite: CommandSpec = {
   arity: 2,
   flags: ['admin', 'noscript', 'loading', 'stale'],
   acl: [],
+  tips: ['request_policy:all_nodes', 'response_policy:all_succeeded'],
   doc: {
     summary: 'Writes the settings now in force to the configuration file.',
     since: '2.8.0',

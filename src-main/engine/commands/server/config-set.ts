@@ -18,7 +18,7 @@ export const configSet: CommandSpec = {
     since: '2.0.0',
     group: 'server',
     complexity: 'O(N) when N is the number of configuration parameters provided',
-    syntax: 'parameter value [parameter value ...]',
+    syntax: 'parameter value [parameter value ...]{data}',
     history: [['7.0.0', 'Sets several parameters at once.']],
   },
   run(ctx, args) {
@@ -73,7 +73,8 @@ function loadsTls(node: CommandContext['node']): boolean {
  * with an error (updatePort, updateBindAddr).
  */
 function moveSockets({ client, node }: CommandContext, name: string, rollBack: () => void): void {
-  const resume = client.suspend()
+  const resume = client.suspend({ isAtomic: true })
+  const { isSilenced } = client
   const failed = (error: unknown): void => {
     rollBack()
     node.log('warning', error instanceof Error ? error.message : String(error))
@@ -82,11 +83,11 @@ function moveSockets({ client, node }: CommandContext, name: string, rollBack: (
       name === 'bind' ? 'Failed to bind to specified addresses.' : 'Unable to listen on this port. Check server logs.',
     )
     node.stats.countError(text)
-    client.reply.error(text)
+    if (!isSilenced) client.reply.error(text)
   }
   const done = node
     .listenAnew()
-    .then(() => client.reply.ok(), failed)
+    .then(() => (isSilenced ? undefined : client.reply.ok()), failed)
     .finally(() => {
       client.scheduleFlush()
       resume()

@@ -27,14 +27,11 @@ export const memoryStats: CommandSpec = {
     for (const entry of before) writeFigure(reply, entry)
     for (const { dbIndex, mainBytes, expiresBytes } of overview.tables) {
       reply.bulk(`db.${dbIndex}`)
-      reply.map(3)
+      reply.map(2)
       reply.bulk('overhead.hashtable.main')
       reply.integer(mainBytes)
       reply.bulk('overhead.hashtable.expires')
       reply.integer(expiresBytes)
-      // Always 0, because keys are kept by slot anyway, without an extra index.
-      reply.bulk('overhead.hashtable.slot-to-keys')
-      reply.integer(0)
     }
     for (const entry of after) writeFigure(reply, entry)
   },
@@ -63,14 +60,23 @@ function figures(node: NodeServices, overview: MemoryOverview): readonly Figure[
     bytes('total.allocated', usedBytes),
     bytes('startup.allocated', parts.startupBytes),
     bytes('replication.backlog', parts.backlogBytes),
+    bytes('replica.fullsync.buffer', 0),
     bytes('clients.slaves', parts.replicaBytes),
     bytes('clients.normal', parts.clientBytes),
     bytes('cluster.links', node.cluster?.linkBufferedBytes() ?? 0),
     bytes('aof.buffer', 0),
     bytes('lua.caches', parts.scriptBytes),
     bytes('functions.caches', 0),
+    bytes('script.VMs', node.scripting.scripts.memoryBytes + node.scripting.functions.memoryBytes),
     ...[
+      bytes(
+        'overhead.db.hashtable.lut',
+        overview.tables.reduce((sum, table) => sum + table.mainBytes + table.expiresBytes, 0),
+      ),
+      // Always 0, because a table grows in one step.
+      bytes('overhead.db.hashtable.rehashing', 0),
       bytes('overhead.total', overheadBytes),
+      bytes('db.dict.rehashing.count', 0),
       bytes('keys.count', keyCount),
       bytes('keys.bytes-per-key', keyCount === 0 ? 0 : Math.floor(netBytes / keyCount)),
       bytes('dataset.bytes', datasetBytes),
@@ -89,6 +95,7 @@ function processFigures({
     bytes('allocator.allocated', heapUsedBytes),
     bytes('allocator.active', heapTotalBytes),
     bytes('allocator.resident', residentBytes),
+    bytes('allocator.muzzy', 0),
     ratio('allocator-fragmentation.ratio', heapTotalBytes / heapUsedBytes),
     bytes('allocator-fragmentation.bytes', heapTotalBytes - heapUsedBytes),
     ratio('allocator-rss.ratio', residentBytes / heapTotalBytes),

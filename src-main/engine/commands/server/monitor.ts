@@ -1,3 +1,4 @@
+import { ReplyError } from '../../reply-error.ts'
 import type { CommandSpec } from '../command.ts'
 
 export const monitorCommand: CommandSpec = {
@@ -12,6 +13,7 @@ export const monitorCommand: CommandSpec = {
     syntax: '',
   },
   run(ctx) {
+    if (ctx.client.lastCommand === 'exec') throw new ReplyError("ERR MONITOR isn't allowed for DENY BLOCKING client")
     ctx.node.monitors.add(ctx.client)
     ctx.reply.ok()
   },

@@ -16,7 +16,7 @@ export const shutdownCommand: CommandSpec = {
     group: 'server',
     complexity:
       'O(N) when saving, where N is the total number of keys in all databases when saving data, otherwise O(1)',
-    syntax: '[NOSAVE | SAVE] [NOW]{7.0.0} [FORCE]{7.0.0} [ABORT]{7.0.0}',
+    syntax: '[NOSAVE | SAVE]{save-selector} [NOW{7.0.0}] [FORCE{7.0.0}] [ABORT{7.0.0}]',
     history: [['7.0.0', 'Takes `NOW`, `FORCE` and `ABORT`.']],
   },
   run(ctx, args) {

@@ -14,7 +14,10 @@ export const timeCommand: CommandSpec = {
     syntax: '',
   },
   run(ctx) {
-    const nowMs = ctx.node.clock.nowMs()
+    // Time stands still inside a script until that counts as busy, so that one which waits for the clock does end.
+    const clockMs = ctx.node.clock.nowMs()
+    const isHeld = ctx.client.isScript && clockMs - ctx.nowMs <= ctx.node.config.integer('busy-reply-threshold')
+    const nowMs = isHeld ? ctx.nowMs : clockMs
     ctx.reply.bulks([String(Math.floor(nowMs / 1000)), String(Math.floor((nowMs % 1000) * 1000))])
   },
 }

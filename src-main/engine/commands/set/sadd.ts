@@ -21,6 +21,7 @@ export const sadd: CommandSpec = {
     const existing = existingSet(ctx.db, key)
     const set = existing ?? new SetValue([], ctx.db.encodingLimits)
     if (existing !== undefined) ctx.db.beforeChange(key)
+    set.expect(args.length - 2, args[2]!)
     let added = 0
     for (let at = 2; at < args.length; at++) if (set.add(args[at]!)) added++
     if (existing === undefined) ctx.db.set(key, set)

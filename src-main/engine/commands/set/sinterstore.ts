@@ -7,7 +7,7 @@ export const sinterstore: CommandSpec = {
   flags: ['write', 'denyoom'],
   acl: ['set'],
   keys: [
-    { flags: ['RW', 'update'], begin: { index: 1 }, find: { lastKey: 0, step: 1, limit: 0 } },
+    { flags: ['OW', 'update'], begin: { index: 1 }, find: { lastKey: 0, step: 1, limit: 0 } },
     { flags: ['RO', 'access'], begin: { index: 2 }, find: { lastKey: -1, step: 1, limit: 0 } },
   ],
   doc: {

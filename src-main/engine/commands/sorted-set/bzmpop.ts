@@ -20,7 +20,7 @@ export const bzmpop: CommandSpec = {
   },
   run(ctx, args) {
     const { keys, where, count } = readMultiPop(args, 2, readScoreEnd)
-    const timeoutMs = readBlockingTimeoutMs(args[1]!)
+    const timeoutMs = readBlockingTimeoutMs(args[1]!, ctx.nowMs)
     popOrWait(ctx, keys, timeoutMs, (key) => popSeveralWithKey(ctx, key, where, count))
   },
 }

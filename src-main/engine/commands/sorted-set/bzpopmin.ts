@@ -4,7 +4,7 @@ import { blockingPopEntry } from './helpers/blocking-pop.ts'
 export const bzpopmin: CommandSpec = {
   name: 'bzpopmin',
   arity: -3,
-  flags: ['write', 'noscript', 'fast', 'blocking'],
+  flags: ['write', 'fast', 'blocking'],
   acl: ['sortedset'],
   keys: [{ flags: ['RW', 'access', 'delete'], begin: { index: 1 }, find: { lastKey: -2, step: 1, limit: 0 } }],
   doc: {

@@ -19,7 +19,7 @@ export const zadd: CommandSpec = {
     group: 'sorted-set',
     complexity: 'O(log(N)) per member',
     syntax:
-      'key [NX | XX]{condition 3.0.2} [GT | LT]{comparison 6.2.0} [CH]{change 3.0.2} [INCR]{increment 3.0.2} score member [score member ...]',
+      'key [NX | XX]{condition 3.0.2} [GT | LT]{comparison 6.2.0} [CH{change 3.0.2}] [INCR{increment 3.0.2}] score member [score member ...]{data}',
     history: [
       ['2.4.0', 'Takes several members.'],
       ['3.0.2', 'Takes `NX`, `XX`, `CH` and `INCR`.'],

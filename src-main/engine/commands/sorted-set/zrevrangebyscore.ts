@@ -12,7 +12,7 @@ export const zrevrangebyscore: CommandSpec = {
     since: '2.2.0',
     group: 'sorted-set',
     complexity: 'O(log(N)+M) for M members returned',
-    syntax: 'key max min [WITHSCORES] [LIMIT offset count]',
+    syntax: 'key max min [WITHSCORES] [LIMIT offset count]{limit}',
     deprecated: { since: '6.2.0', replacedBy: '`ZRANGE key max min BYSCORE REV`' },
     history: [['2.1.6', 'Takes exclusive bounds.']],
   },

@@ -1,12 +1,10 @@
+import { generalNumberText } from '../../scripting/number-text.ts'
 import type { SortedSetValue } from '../../keyspace/types/sorted-set-value.ts'
 import { formatDouble } from '../../../resp/double.ts'
 import { replyScan } from '../arguments/member-scan.ts'
 import { readScanCursor } from '../arguments/scan-options.ts'
 import { firstKey, type CommandSpec } from '../command.ts'
 import { existingSortedSet } from './helpers/sorted-set-key.ts'
-
-/** LLONG_MAX / 2, up to which double2ll converts a score to an integer. */
-const LARGEST_WHOLE = 2 ** 62
 
 export const zscan: CommandSpec = {
   name: 'zscan',
@@ -29,8 +27,7 @@ export const zscan: CommandSpec = {
   },
 }
 
-/** Formats a score. A listpack stores whole-number scores as integers, and ZSCAN shows them as stored (zzlInsertAt, double2ll). */
+/** A listpack's scores are shown as they are stored, a skiplist's with 17 digits (scanCallback). */
 function scoreText(set: SortedSetValue, score: number): string {
-  const isStoredWhole = set.encoding() === 'listpack' && Number.isInteger(score) && Math.abs(score) <= LARGEST_WHOLE
-  return isStoredWhole ? String(BigInt(score)) : formatDouble(score)
+  return set.encoding() === 'listpack' ? formatDouble(score) : generalNumberText(score, 17)
 }

@@ -30,7 +30,7 @@ export const xadd: CommandSpec = {
     group: 'stream',
     complexity: 'O(1) to add an entry, O(N) to trim N of them',
     syntax:
-      'key [NOMKSTREAM]{6.2.0} [<MAXLEN | MINID{6.2.0}>{strategy} [={equal} | ~{approximately}]{operator} threshold [LIMIT count{6.2.0}]]{trim} <*{auto_id} | id>{id_or_auto} field value [field value ...]',
+      'key [NOMKSTREAM{6.2.0}] [<MAXLEN | MINID{6.2.0}>{strategy} [={equal} | ~{approximately}]{operator} threshold [LIMIT count{6.2.0}]]{trim} <*{auto-id} | id>{id-selector} field value [field value ...]{data}',
     history: [
       ['6.2.0', 'Takes `NOMKSTREAM`, `MINID` and `LIMIT`.'],
       ['7.0.0', 'Takes ids of which only the time is given, `<ms>-*`.'],

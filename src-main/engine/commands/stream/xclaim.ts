@@ -24,7 +24,7 @@ export const xclaim: CommandSpec = {
     group: 'stream',
     complexity: 'O(log(N)) per id',
     syntax:
-      'key group consumer min-idle-time id [id ...] [IDLE ms] [TIME unix-time-milliseconds] [RETRYCOUNT count] [FORCE] [JUSTID] [LASTID id]',
+      'key group consumer min-idle-time id [id ...] [IDLE ms] [TIME unix-time-milliseconds] [RETRYCOUNT count] [FORCE] [JUSTID] [LASTID lastid]',
   },
   run(ctx, args) {
     const key = args[1]!
@@ -69,7 +69,7 @@ function claimOne(
   }
   if (entry === undefined) {
     if (!options.isForced) return false
-    entry = { id, consumer: claim.claimant(), deliveredAtMs: ctx.nowMs, deliveryCount: 1 }
+    entry = { id, consumer: claim.consumer, deliveredAtMs: ctx.nowMs, deliveryCount: 1 }
     group.addPending(entry)
   } else if (options.leastIdleMs > 0 && ctx.nowMs - entry.deliveredAtMs < options.leastIdleMs) return false
   claim.take(entry, options, reply, idArgument)

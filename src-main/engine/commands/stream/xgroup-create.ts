@@ -16,7 +16,7 @@ export const xgroupCreate = groupSubcommand({
   since: '5.0.0',
   summary: 'Creates a group that reads a stream from an id on.',
   complexity: 'O(1)',
-  syntax: 'key groupname <id | ${new_id}>{id} [MKSTREAM] [ENTRIESREAD entries_read]',
+  syntax: 'key group <id | ${new-id}>{id-selector} [MKSTREAM] [ENTRIESREAD entries-read{entriesread}]',
   history: [['7.0.0', 'Takes `ENTRIESREAD`.']],
   run(ctx, args) {
     const key = args[2]!

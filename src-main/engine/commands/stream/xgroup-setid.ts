@@ -10,7 +10,7 @@ export const xgroupSetid = groupSubcommand({
   since: '5.0.0',
   summary: 'Lets a group read on from another id.',
   complexity: 'O(1)',
-  syntax: 'key groupname <id | ${new_id}>{id} [ENTRIESREAD entries_read]',
+  syntax: 'key group <id | ${new-id}>{id-selector} [ENTRIESREAD entries-read{entriesread}]',
   history: [['7.0.0', 'Takes `ENTRIESREAD`.']],
   run(ctx, args) {
     const { entriesRead } = readGroupOptions(args, false)

@@ -26,10 +26,11 @@ export const xinfoStream: CommandSpec = {
     since: '5.0.0',
     group: 'stream',
     complexity: 'O(1); with FULL O(N) in what is told',
-    syntax: 'key [FULL [COUNT count]]{whole full}',
+    syntax: 'key [FULL [COUNT count]]{full-block}',
     history: [
       ['6.0.0', 'Takes `FULL`.'],
       ['7.0.0', 'Tells `max-deleted-entry-id`, `entries-added`, `recorded-first-entry-id`, `entries-read` and `lag`.'],
+      ['7.2.0', 'Tells `active-time`; `seen-time` is that of the last attempt to read.'],
     ],
   },
   run(ctx, args) {

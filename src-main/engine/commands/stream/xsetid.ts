@@ -20,7 +20,7 @@ export const xsetid: CommandSpec = {
     since: '5.0.0',
     group: 'stream',
     complexity: 'O(1)',
-    syntax: 'key last-id [ENTRIESADDED entries_added{7.0.0}] [MAXDELETEDID max_deleted_entry_id{7.0.0}]',
+    syntax: 'key last-id [ENTRIESADDED entries-added{7.0.0}] [MAXDELETEDID max-deleted-id{7.0.0}]',
     history: [['7.0.0', 'Takes `ENTRIESADDED` and `MAXDELETEDID`.']],
   },
   run(ctx, args) {
@@ -28,6 +28,8 @@ export const xsetid: CommandSpec = {
     const id = readId(args[2]!)
     const { entriesAdded, maxDeletedId } = readOptions(args, id)
     const stream = streamOf(ctx.db, key)
+    if (compareIds(id, stream.maxDeletedId) < 0)
+      throw new ReplyError('ERR The ID specified in XSETID is smaller than current max_deleted_entry_id')
     if (stream.length > 0) {
       if (compareIds(id, stream.lastEntryId()) < 0)
         throw new ReplyError('ERR The ID specified in XSETID is smaller than the target stream top item')

@@ -25,7 +25,7 @@ export const lcs: CommandSpec = {
     since: '7.0.0',
     group: 'string',
     complexity: 'O(N*M) in their lengths',
-    syntax: 'key1 key2 [LEN] [IDX] [MINMATCHLEN len] [WITHMATCHLEN]',
+    syntax: 'key1 key2 [LEN] [IDX] [MINMATCHLEN min-match-len{integer}] [WITHMATCHLEN]',
   },
   run(ctx, args) {
     const a = operand(ctx, args[1]!)

@@ -15,7 +15,7 @@ export const mset: CommandSpec = {
     since: '1.0.1',
     group: 'string',
     complexity: 'O(N) in keys',
-    syntax: 'key value [key value ...]',
+    syntax: 'key value [key value ...]{data}',
   },
   run(ctx, args) {
     if (args.length % 2 === 0) throw wrongArity('mset')

@@ -7,14 +7,13 @@ export const msetnx: CommandSpec = {
   arity: -3,
   flags: ['write', 'denyoom'],
   acl: ['string'],
-  tips: ['request_policy:multi_shard', 'response_policy:agg_min'],
   keys: allKeys(2, 'OW', 'insert'),
   doc: {
     summary: 'Sets several strings if none of the keys exists.',
     since: '1.0.1',
     group: 'string',
     complexity: 'O(N) in keys',
-    syntax: 'key value [key value ...]',
+    syntax: 'key value [key value ...]{data}',
   },
   run(ctx, args) {
     if (args.length % 2 === 0) throw wrongArity('msetnx')

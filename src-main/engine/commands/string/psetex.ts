@@ -14,6 +14,7 @@ export const psetex: CommandSpec = {
     group: 'string',
     complexity: 'O(1)',
     syntax: 'key milliseconds value',
+    deprecated: { since: '2.6.12', replacedBy: '`SET` with `PX`' },
   },
   run(ctx, args) {
     const expiresAtMs = readExpiryTimeMs(args[2]!, { seconds: false, absolute: false }, ctx.nowMs, 'psetex')

@@ -53,9 +53,15 @@ function setWithOptions(ctx: CommandContext, args: readonly Bytes[]): void {
   ctx.db.set(key, args[2]!, options.keepExpiry ? KEEP_EXPIRY : undefined)
   ctx.db.notify('string', 'set', key)
   if (expiresAtMs !== undefined) setWithExpiry(ctx, key, args[2]!, expiresAtMs)
-  else if (options.condition === 'ifeq')
+  if (expiresAtMs !== undefined && !isSentAsItCame(options)) return
+  if (options.condition === 'ifeq' && expiresAtMs === undefined)
     ctx.propagateAs = [['SET', key, args[2]!, ...(options.keepExpiry ? ['KEEPTTL'] : [])]]
-  else if (options.get) ctx.propagateAs = [withoutGet(args)]
+  else ctx.propagateAs = options.get ? [withoutGet(args)] : undefined
+}
+
+/** An expiry in Unix milliseconds needs no other form for replicas. */
+function isSentAsItCame({ expiry, condition }: SetOptions): boolean {
+  return expiry?.unit.absolute === true && !expiry.unit.seconds && condition !== 'ifeq'
 }
 
 function isAllowed(

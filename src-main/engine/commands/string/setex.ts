@@ -14,6 +14,7 @@ export const setex: CommandSpec = {
     group: 'string',
     complexity: 'O(1)',
     syntax: 'key seconds value',
+    deprecated: { since: '2.6.12', replacedBy: '`SET` with `EX`' },
   },
   run(ctx, args) {
     const expiresAtMs = readExpiryTimeMs(args[2]!, { seconds: true, absolute: false }, ctx.nowMs, 'setex')

@@ -12,6 +12,7 @@ export const setnx: CommandSpec = {
     group: 'string',
     complexity: 'O(1)',
     syntax: 'key value',
+    deprecated: { since: '2.6.12', replacedBy: '`SET` with `NX`' },
   },
   run(ctx, args) {
     const isNew = !ctx.db.has(args[1]!)

@@ -1,9 +1,9 @@
 import type { Directive } from '../directive.ts'
 import { INT_MAX, LONG_MAX, ULLONG_MAX, integerDirective, memoryDirective } from '../number-directive.ts'
 import { booleanDirective, choiceDirective, textDirective } from '../text-directive.ts'
-import { refuseHostname } from '../refusals.ts'
+import { refuseHostname, refuseNodename } from '../refusals.ts'
 
-/** Cluster mode. Names, bounds and defaults are those of Redis 7.0 (config.c, static_configs). */
+/** Cluster mode. Names, bounds and defaults are those of Redis 8.0 (config.c, static_configs). */
 export const clusterDirectives: readonly Directive[] = [
   booleanDirective('cluster-require-full-coverage', 'yes'),
   booleanDirective('cluster-replica-no-failover', 'no', { alias: 'cluster-slave-no-failover' }),
@@ -14,6 +14,9 @@ export const clusterDirectives: readonly Directive[] = [
   textDirective('cluster-announce-ip', undefined),
   textDirective('cluster-config-file', 'nodes.conf', { immutable: true }),
   textDirective('cluster-announce-hostname', undefined, { refuse: refuseHostname }),
+  textDirective('cluster-announce-human-nodename', undefined, { refuse: refuseNodename }),
+  integerDirective('cluster-compatibility-sample-ratio', 0, 0, 100),
+  integerDirective('cluster-ping-interval', 0, 0, LONG_MAX, { hidden: true }),
   choiceDirective('cluster-preferred-endpoint-type', 'ip', ['ip', 'hostname', 'unknown-endpoint']),
   integerDirective('cluster-replica-validity-factor', 10, 0, INT_MAX, { alias: 'cluster-slave-validity-factor' }),
   integerDirective('cluster-migration-barrier', 1, 0, INT_MAX),

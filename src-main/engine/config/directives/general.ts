@@ -4,7 +4,7 @@ import { INT_MAX, integerDirective } from '../number-directive.ts'
 import { booleanDirective, choiceDirective, flagsDirective, textDirective } from '../text-directive.ts'
 import { refuseSaveAndNoSave, refuseTitleTemplate } from '../refusals.ts'
 
-/** The process and its rights. Names, bounds and defaults are those of Redis 7.0 (config.c, static_configs). */
+/** The process and its rights. Names, bounds and defaults are those of Redis 8.0 (config.c, static_configs). */
 export const generalDirectives: readonly Directive[] = [
   booleanDirective('daemonize', 'no', { immutable: true }),
   booleanDirective('always-show-logo', 'no', { immutable: true }),
@@ -13,10 +13,11 @@ export const generalDirectives: readonly Directive[] = [
   booleanDirective('disable-thp', 'yes', { immutable: true }),
   textDirective('aclfile', '', { immutable: true }),
   textDirective('pidfile', undefined, { immutable: true }),
-  textDirective('server_cpulist', undefined, { immutable: true }),
-  textDirective('bio_cpulist', undefined, { immutable: true }),
-  textDirective('aof_rewrite_cpulist', undefined, { immutable: true }),
-  textDirective('bgsave_cpulist', undefined, { immutable: true }),
+  textDirective('server-cpulist', undefined, { immutable: true, alias: 'server_cpulist' }),
+  textDirective('bio-cpulist', undefined, { immutable: true, alias: 'bio_cpulist' }),
+  textDirective('aof-rewrite-cpulist', undefined, { immutable: true, alias: 'aof_rewrite_cpulist' }),
+  textDirective('bgsave-cpulist', undefined, { immutable: true, alias: 'bgsave_cpulist' }),
+  textDirective('locale-collate', ''),
   textDirective('ignore-warnings', ''),
   textDirective('proc-title-template', '{title} {listen-addr} {server-mode}', { refuse: refuseTitleTemplate }),
   textDirective('requirepass', undefined, { sensitive: true }),

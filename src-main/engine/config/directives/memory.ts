@@ -3,7 +3,16 @@ import { INT_MAX, INT_MIN, LONG_MAX, ULLONG_MAX, integerDirective, memoryDirecti
 import { booleanDirective, choiceDirective } from '../text-directive.ts'
 import { refuseActiveDefrag } from '../refusals.ts'
 
-/** Memory limits, eviction, encodings of values. Names, bounds and defaults are those of Redis 7.0 (config.c, static_configs). */
+const [LIMITED_SAMPLES, ANY_SAMPLES] = [64, INT_MAX].map((most) => integerDirective('maxmemory-samples', 5, 1, most))
+
+/** A file may be from a version that had no upper limit. */
+const samplesDirective: Directive = {
+  ...LIMITED_SAMPLES!,
+  parse: (words, change) =>
+    (change.isFromFile && Number(words[0]) > 0 ? ANY_SAMPLES! : LIMITED_SAMPLES!).parse(words, change),
+}
+
+/** Memory limits, eviction, encodings of values. Names, bounds and defaults are those of Redis 8.0 (config.c, static_configs). */
 export const memoryDirectives: readonly Directive[] = [
   booleanDirective('activerehashing', 'yes'),
   booleanDirective('lazyfree-lazy-eviction', 'no'),
@@ -30,7 +39,7 @@ export const memoryDirectives: readonly Directive[] = [
   integerDirective('active-defrag-threshold-upper', 100, 0, 1000),
   integerDirective('lfu-log-factor', 10, 0, INT_MAX),
   integerDirective('lfu-decay-time', 1, 0, INT_MAX),
-  integerDirective('maxmemory-samples', 5, 1, INT_MAX),
+  samplesDirective,
   integerDirective('maxmemory-eviction-tenacity', 10, 0, 100),
   integerDirective('list-compress-depth', 0, 0, INT_MAX),
   integerDirective('active-expire-effort', 1, 1, 10),
@@ -39,6 +48,8 @@ export const memoryDirectives: readonly Directive[] = [
   memoryDirective('maxmemory', 0, 0, ULLONG_MAX),
   integerDirective('hash-max-listpack-entries', 512, 0, LONG_MAX, { alias: 'hash-max-ziplist-entries' }),
   integerDirective('set-max-intset-entries', 512, 0, LONG_MAX),
+  integerDirective('set-max-listpack-entries', 128, 0, LONG_MAX),
+  integerDirective('set-max-listpack-value', 64, 0, LONG_MAX),
   integerDirective('zset-max-listpack-entries', 128, 0, LONG_MAX, { alias: 'zset-max-ziplist-entries' }),
   memoryDirective('active-defrag-ignore-bytes', 100 * 1024 ** 2, 1, LONG_MAX),
   memoryDirective('hash-max-listpack-value', 64, 0, LONG_MAX, { alias: 'hash-max-ziplist-value' }),

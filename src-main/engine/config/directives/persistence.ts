@@ -4,7 +4,7 @@ import { INT_MAX, INT_MIN, LONG_MAX, integerDirective, memoryDirective } from '.
 import { booleanDirective, choiceDirective, textDirective } from '../text-directive.ts'
 import { dirDirective, refuseEmptyOrPath, refusePath } from '../refusals.ts'
 
-/** Snapshots and the append-only file. Names, bounds and defaults are those of Redis 7.0 (config.c, static_configs). */
+/** Snapshots and the append-only file. Names, bounds and defaults are those of Redis 8.0 (config.c, static_configs). */
 export const persistenceDirectives: readonly Directive[] = [
   booleanDirective('rdbchecksum', 'yes', { immutable: true }),
   booleanDirective('rdbcompression', 'yes'),
@@ -16,7 +16,7 @@ export const persistenceDirectives: readonly Directive[] = [
   booleanDirective('aof-use-rdb-preamble', 'yes'),
   booleanDirective('aof-timestamp-enabled', 'no'),
   booleanDirective('appendonly', 'no', { deniedWhileLoading: true }),
-  booleanDirective('aof-disable-auto-gc', 'no'),
+  booleanDirective('aof-disable-auto-gc', 'no', { hidden: true }),
   textDirective('dbfilename', 'dump.rdb', { protected: true, refuse: refusePath('dbfilename', 'filename') }),
   textDirective('appendfilename', 'appendonly.aof', {
     immutable: true,

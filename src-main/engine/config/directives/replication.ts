@@ -3,7 +3,7 @@ import { replicaOfDirective } from '../list-directives.ts'
 import { INT_MAX, LONG_MAX, integerDirective, memoryDirective } from '../number-directive.ts'
 import { booleanDirective, choiceDirective, textDirective } from '../text-directive.ts'
 
-/** Replication. Names, bounds and defaults are those of Redis 7.0 (config.c, static_configs). */
+/** Replication. Names, bounds and defaults are those of Redis 8.0 (config.c, static_configs). */
 export const replicationDirectives: readonly Directive[] = [
   booleanDirective('rdb-del-sync-files', 'no'),
   booleanDirective('repl-disable-tcp-nodelay', 'no'),
@@ -12,6 +12,7 @@ export const replicationDirectives: readonly Directive[] = [
   booleanDirective('replica-serve-stale-data', 'yes', { alias: 'slave-serve-stale-data' }),
   booleanDirective('replica-read-only', 'yes', { alias: 'slave-read-only' }),
   booleanDirective('replica-ignore-maxmemory', 'yes', { alias: 'slave-ignore-maxmemory' }),
+  booleanDirective('repl-rdb-channel', 'yes', { hidden: true }),
   booleanDirective('replica-announced', 'yes'),
   booleanDirective('replica-ignore-disk-write-errors', 'no'),
   textDirective('replica-announce-ip', undefined, { alias: 'slave-announce-ip' }),
@@ -30,6 +31,7 @@ export const replicationDirectives: readonly Directive[] = [
   integerDirective('min-replicas-max-lag', 10, 0, INT_MAX, { alias: 'min-slaves-max-lag' }),
   integerDirective('repl-diskless-sync-max-replicas', 0, 0, INT_MAX),
   memoryDirective('repl-backlog-size', 1024 ** 2, 1, LONG_MAX),
+  memoryDirective('replica-full-sync-buffer-limit', 0, 0, LONG_MAX),
   integerDirective('repl-backlog-ttl', 3600, 0, LONG_MAX),
   replicaOfDirective,
 ]

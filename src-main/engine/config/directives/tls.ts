@@ -2,7 +2,7 @@ import type { Directive } from '../directive.ts'
 import { INT_MAX, integerDirective } from '../number-directive.ts'
 import { booleanDirective, choiceDirective, textDirective } from '../text-directive.ts'
 
-/** TLS. Names, bounds and defaults are those of Redis 7.0 (config.c, static_configs). */
+/** TLS. Names, bounds and defaults are those of Redis 8.0 (config.c, static_configs). */
 export const tlsDirectives: readonly Directive[] = [
   integerDirective('tls-port', 0, 0, 65535),
   integerDirective('tls-session-cache-size', 20 * 1024, 0, INT_MAX),

@@ -12,10 +12,14 @@ const NO_EXPIRIES: ReadonlyMap<Bytes, number> = new Map()
 /** A hash: fields with values, in the order in which the fields were first set. Change it only through its methods. */
 export class HashValue {
   readonly type = 'hash'
+  /** Where the database's histogram of sizes has counted it. */
+  sizeBin = 0
   readonly fields: Map<Bytes, Bytes> = new Map<Bytes, Bytes>()
   private readonly limits: Readonly<EncodingLimits>
   /** Once a hash has outgrown the compact encoding, it never returns to it. */
   private compact = true
+  /** A command was about to give a field an expiry. The encoding shows that for good. */
+  private hasRoomForExpiries = false
   private sampler: MemberSampler | undefined
   private scanBuckets: ScanBuckets | undefined
   /** The expiry of each field that has one (Unix ms); undefined if no field has one. */
@@ -35,8 +39,14 @@ export class HashValue {
     return this.fields.size
   }
 
-  encoding(): 'listpack' | 'hashtable' {
-    return this.compact ? 'listpack' : 'hashtable'
+  encoding(): 'listpack' | 'listpackex' | 'hashtable' {
+    if (!this.compact) return 'hashtable'
+    return this.hasRoomForExpiries ? 'listpackex' : 'listpack'
+  }
+
+  /** Call before a command changes expiries of fields, even if it then changes none (hashTypeSetExInit). */
+  expectExpiries(): void {
+    this.hasRoomForExpiries = true
   }
 
   get(field: Bytes): Bytes | undefined {
@@ -86,6 +96,7 @@ export class HashValue {
       if (this.expiries?.delete(field) === true && this.expiries.size === 0) this.expiries = undefined
       return
     }
+    this.hasRoomForExpiries = true
     this.expiries ??= new Map()
     this.expiries.set(field, atMs)
     this.earliestMs = Math.min(this.earliestMs, atMs)
@@ -120,6 +131,8 @@ export class HashValue {
   copy(limits: Readonly<EncodingLimits>): HashValue {
     const copy = new HashValue(this.fields, limits)
     for (const [field, atMs] of this.expiringFields()) copy.setExpiry(field, atMs)
+    copy.compact = this.compact
+    copy.hasRoomForExpiries = this.hasRoomForExpiries
     return copy
   }
 

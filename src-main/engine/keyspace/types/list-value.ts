@@ -1,4 +1,6 @@
 import type { Bytes } from '../../../shared/bytes.ts'
+import { DEFAULT_ENCODING_LIMITS, type EncodingLimits } from '../encoding-limits.ts'
+import { EMPTY_LISTPACK_BYTES, fitsListpack, packedBytesOf } from './list-packing.ts'
 
 const SMALLEST_CAPACITY = 8
 
@@ -8,25 +10,46 @@ const SMALLEST_CAPACITY = 8
  */
 export class ListValue {
   readonly type = 'list'
-  private ring: (Bytes | undefined)[]
+  /** Where the database's histogram of sizes has counted it. */
+  sizeBin = 0
+  private readonly limits: Readonly<EncodingLimits>
+  /** The size of all elements as one listpack. */
+  private packedBytes = EMPTY_LISTPACK_BYTES
+  private isPacked: boolean
+  private ring: (Bytes | undefined)[] = []
   private head = 0
   private count = 0
 
-  constructor(items: Iterable<Bytes> = []) {
-    const ring: (Bytes | undefined)[] = [...items]
-    this.count = ring.length
-    const capacity = capacityFor(ring.length)
-    while (ring.length < capacity) ring.push(undefined)
-    this.ring = ring
+  constructor(items: Iterable<Bytes> = [], limits: Readonly<EncodingLimits> = DEFAULT_ENCODING_LIMITS) {
+    this.limits = limits
+    this.replace([...items])
+    this.isPacked = fitsListpack(limits.listSize, this.packedBytes, this.count)
   }
 
   get length(): number {
     return this.count
   }
 
-  /** OBJECT ENCODING: Redis 7.0 keeps every list as a quicklist. */
-  encoding(): 'quicklist' {
-    return 'quicklist'
+  encoding(): 'listpack' | 'quicklist' {
+    return this.isPacked ? 'listpack' : 'quicklist'
+  }
+
+  copy(limits: Readonly<EncodingLimits>): ListValue {
+    const copy = new ListValue(this.values(), limits)
+    copy.isPacked = this.isPacked
+    return copy
+  }
+
+  /** Chooses the encoding before these elements are added (listTypeTryConvertListpack). */
+  expect(elements: readonly Bytes[]): void {
+    if (!this.isPacked) return
+    const sizeBytes = elements.reduce((sum, { length }) => sum + length, this.packedBytes)
+    this.isPacked = fitsListpack(this.limits.listSize, sizeBytes, this.count + elements.length)
+  }
+
+  /** Chooses the encoding after elements were removed. It takes half the limit to go back, so that a list doesn't go to and fro. */
+  shrunk(): void {
+    this.isPacked ||= fitsListpack(this.limits.listSize, this.packedBytes, this.count, 0.5)
   }
 
   /** The elements from head to tail. */
@@ -40,13 +63,15 @@ export class ListValue {
   }
 
   set(index: number, element: Bytes): void {
-    this.ring[(this.head + index) & (this.ring.length - 1)] = element
+    this.packedBytes += packedBytesOf(element) - packedBytesOf(this.at(index))
+    this.place(index, element)
   }
 
   pushTail(element: Bytes): void {
     if (this.count === this.ring.length) this.resize(this.ring.length * 2)
     this.ring[(this.head + this.count) & (this.ring.length - 1)] = element
     this.count++
+    this.packedBytes += packedBytesOf(element)
   }
 
   pushHead(element: Bytes): void {
@@ -54,11 +79,13 @@ export class ListValue {
     this.head = (this.head - 1) & (this.ring.length - 1)
     this.ring[this.head] = element
     this.count++
+    this.packedBytes += packedBytesOf(element)
   }
 
   popHead(): Bytes | undefined {
     if (this.count === 0) return undefined
-    const element = this.ring[this.head]
+    const element = this.ring[this.head]!
+    this.packedBytes -= packedBytesOf(element)
     this.ring[this.head] = undefined
     this.head = (this.head + 1) & (this.ring.length - 1)
     this.count--
@@ -69,7 +96,8 @@ export class ListValue {
   popTail(): Bytes | undefined {
     if (this.count === 0) return undefined
     const at = (this.head + this.count - 1) & (this.ring.length - 1)
-    const element = this.ring[at]
+    const element = this.ring[at]!
+    this.packedBytes -= packedBytesOf(element)
     this.ring[at] = undefined
     this.count--
     this.shrink()
@@ -80,12 +108,12 @@ export class ListValue {
   insert(index: number, element: Bytes): void {
     if (index < this.count / 2) {
       this.pushHead(element)
-      for (let at = 0; at < index; at++) this.set(at, this.at(at + 1))
+      for (let at = 0; at < index; at++) this.place(at, this.at(at + 1))
     } else {
       this.pushTail(element)
-      for (let at = this.count - 1; at > index; at--) this.set(at, this.at(at - 1))
+      for (let at = this.count - 1; at > index; at--) this.place(at, this.at(at - 1))
     }
-    this.set(index, element)
+    this.place(index, element)
   }
 
   /** Removes at most `limit` elements equal to `element`, starting at the head or the tail. Returns how many were removed. */
@@ -130,7 +158,12 @@ export class ListValue {
     return found
   }
 
+  private place(index: number, element: Bytes): void {
+    this.ring[(this.head + index) & (this.ring.length - 1)] = element
+  }
+
   private replace(elements: Bytes[]): void {
+    this.packedBytes = elements.reduce((sum, element) => sum + packedBytesOf(element), EMPTY_LISTPACK_BYTES)
     this.count = elements.length
     this.head = 0
     const ring: (Bytes | undefined)[] = elements

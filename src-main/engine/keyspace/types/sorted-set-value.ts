@@ -6,6 +6,8 @@ import { ScoreIndex, type EntryVisitor } from './score-index.ts'
 /** A sorted set: members with a double as score, ordered by score and then by bytes. Change it only through `add` and `delete`. */
 export class SortedSetValue {
   readonly type = 'zset'
+  /** Where the database's histogram of sizes has counted it. */
+  sizeBin = 0
   readonly scores = new Map<Bytes, number>()
   private readonly index = new ScoreIndex()
   private readonly limits: Readonly<EncodingLimits>

@@ -27,6 +27,8 @@ export class TargetConnection {
   /** The database that is selected there; undefined while unknown. */
   selectedDb: number | undefined
   lastUsedAtMs: number
+  /** A transfer waits for the target, which may take longer than a connection is kept idle. */
+  isWaiting = false
   private readonly socket: Socket
   private readonly clock: Clock
   private input: Buffer = Buffer.alloc(0)
@@ -115,11 +117,13 @@ export class TargetConnection {
     return new Promise((resolve, reject) => {
       const settle = (error?: TransferError): void => {
         cancel()
+        this.isWaiting = false
         this.wake = () => undefined
         if (error === undefined) resolve()
         else reject(error)
       }
       const cancel = this.clock.setTimeout(() => settle(new TransferError(during, 'timeout')), timeoutMs)
+      this.isWaiting = true
       this.wake = () => {
         if (isMet()) settle()
         else if (this.isBroken) settle(new TransferError(during, 'closed'))

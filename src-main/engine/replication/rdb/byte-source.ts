@@ -7,7 +7,7 @@ export class ByteSource {
   /** How many bytes were missing when a read failed; 0 if none has failed. */
   missingBytes = 0
   private readonly hasMore: boolean
-  private offset = 0
+  protected offset = 0
 
   /** With `hasMore`, the buffer is only the beginning, and what is missing may still come. */
   constructor(buffer: Buffer, { hasMore = false } = {}) {
@@ -81,7 +81,8 @@ export class ByteSource {
     return this.buffer.readDoubleLE(this.advance(8))
   }
 
-  private advance(sizeBytes: number): number {
+  /** @returns where in the buffer the next `sizeBytes` bytes begin */
+  protected advance(sizeBytes: number): number {
     const start = this.offset
     if (sizeBytes > this.buffer.length - start) {
       this.missingBytes = sizeBytes - this.remaining

@@ -37,8 +37,14 @@ function fillTables(): void {
 
 /** A running CRC-64 over any number of chunks. */
 export class Crc64 {
-  private low = 0
-  private high = 0
+  private low: number
+  private high: number
+
+  /** @param before a checksum to go on from, which stays as it is */
+  constructor(before?: Crc64) {
+    this.low = before?.low ?? 0
+    this.high = before?.high ?? 0
+  }
 
   update(bytes: Uint8Array, start = 0, end = bytes.length): this {
     let low = this.low

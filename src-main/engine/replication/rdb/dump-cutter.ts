@@ -1,11 +1,13 @@
 import type { Bytes } from '../../../shared/bytes.ts'
+import { HashValue } from '../../keyspace/types/hash-value.ts'
 import { ByteSource } from './byte-source.ts'
 import { Crc64 } from './crc64.ts'
-import { readLength } from './length.ts'
-import { isKeyMeta, objectTypeOf, OPCODE } from './object-type.ts'
-import { corrupt, RdbChecksumError, RdbFormatError } from './rdb-format-error.ts'
+import { decodeDumpPayload, dumpPayloadBytes } from './dump-payload.ts'
+import type { FieldExpiries } from './field-expiries.ts'
+import { objectTypeOf, OPCODE } from './object-type.ts'
+import { corrupt, RdbFormatError } from './rdb-format-error.ts'
+import { RdbRecords } from './rdb-records.ts'
 import { skipObject } from './skip-object.ts'
-import { skipKeyMeta, skipModuleAuxiliary, skipSlotImport, skipSlotInfo } from './skipped-hints.ts'
 import { readString } from './string-encoding.ts'
 
 export interface DumpedKey {
@@ -16,19 +18,24 @@ export interface DumpedKey {
   readonly expiresAtMs: number | undefined
 }
 
-const FIRST_VERSION_WITH_CHECKSUM = 5
-
 /** Cuts an RDB file into what RESTORE takes. Values stay as their server wrote them, so nothing is lost that this engine doesn't know. */
 export class DumpCutter {
-  /** When the snapshot was made, if the file says so. Known before the first key. */
-  madeAtMs: number | undefined
-  /** The code of each function library. They come before the first key. */
-  readonly libraries: Bytes[] = []
-  private version: number | undefined
-  private database = 0
-  private expiresAtMs: number | undefined
+  private records: RdbRecords | undefined
   private isOver = false
+  /** The last key is held back, since the expiries of its fields may follow it. */
+  private last: DumpedKey | undefined
+  private lastExpiries: FieldExpiries[] = []
   private readonly checksum = new Crc64()
+
+  /** When the snapshot was made, if the file says so. Known before the first key. */
+  get madeAtMs(): number | undefined {
+    return this.records?.madeAtMs
+  }
+
+  /** The code of each function library. They come before the first key. */
+  get libraries(): readonly Bytes[] {
+    return this.records?.libraries ?? []
+  }
 
   /** The checksum comes last, so keys can be trusted only once this has ended. @throws RdbFormatError */
   async *keysIn(chunks: AsyncIterable<Buffer>): AsyncGenerator<DumpedKey[]> {
@@ -53,8 +60,8 @@ export class DumpCutter {
     let start = 0
     try {
       for (; !this.isOver; start = source.at) {
-        if (this.version === undefined) this.version = readVersion(source)
-        else this.readRecord(source, this.version, keys)
+        if (this.records === undefined) this.readHeader(source)
+        else this.readRecord(source, this.records, keys)
         this.checksum.update(buffer, start, source.at)
       }
     } catch (error) {
@@ -63,77 +70,46 @@ export class DumpCutter {
     return { keys, rest: buffer.subarray(start) }
   }
 
+  private readHeader(source: ByteSource): void {
+    this.records = new RdbRecords(source)
+    this.records.onFieldExpiries = (expiries) => this.lastExpiries.push(expiries)
+  }
+
   /** Changes nothing unless the whole record is there. */
-  private readRecord(source: ByteSource, version: number, keys: DumpedKey[]): unknown {
-    const code = source.byte()
-    switch (code) {
-      case OPCODE.selectDb:
-        return (this.database = readLength(source))
-      case OPCODE.expireTime:
-        return (this.expiresAtMs = source.uint32LE() * 1000)
-      case OPCODE.expireTimeMs:
-        return (this.expiresAtMs = Number(source.int64LE()))
-      case OPCODE.aux:
-        return this.noteField(readString(source), readString(source))
-      case OPCODE.function2:
-        return this.libraries.push(readString(source))
-      case OPCODE.resizeDb:
-        return [readLength(source), readLength(source)]
-      case OPCODE.idle:
-        return readLength(source)
-      case OPCODE.freq:
-        return source.byte()
-      case OPCODE.moduleAux:
-        return skipModuleAuxiliary(source)
-      case OPCODE.slotInfo:
-        return skipSlotInfo(source)
-      case OPCODE.slotImport:
-        return isKeyMeta(code, version) ? keys.push(this.readKey(source, code, version)) : skipSlotImport(source)
-      case OPCODE.eof:
-        return this.readEnd(source, version)
-      default:
-        return keys.push(this.readKey(source, code, version))
-    }
-  }
-
-  private noteField(name: Bytes, value: Bytes): void {
-    if (name === 'ctime') this.madeAtMs = Number(value) * 1000
-  }
-
-  /** In a payload as in a file, what modules have attached to a key stands before its type. */
-  private readKey(source: ByteSource, code: number, version: number): DumpedKey {
-    const headStart = source.at - 1
-    let typeByte = code
-    if (isKeyMeta(code, version)) {
-      skipKeyMeta(source)
-      typeByte = source.byte()
-    }
-    const head = source.buffer.subarray(headStart, source.at)
-    const key = readString(source)
+  private readRecord(source: ByteSource, records: RdbRecords, keys: DumpedKey[]): void {
     const start = source.at
-    skipObject(source, objectTypeOf(typeByte, version))
-    const body = Buffer.concat([head, source.buffer.subarray(start, source.at), Buffer.of(version & 255, version >> 8)])
-    const { database, expiresAtMs } = this
-    this.expiresAtMs = undefined
-    return {
-      database,
-      key,
-      expiresAtMs,
-      dump: body.latin1Slice() + new Crc64().update(body).littleEndian().latin1Slice(),
-    }
-  }
-
-  private readEnd(source: ByteSource, version: number): void {
-    // A server with `rdbchecksum no` writes 0.
-    const given = version < FIRST_VERSION_WITH_CHECKSUM ? 0n : BigInt.asUintN(64, source.int64LE())
-    const { value } = this.checksum.update(Buffer.of(OPCODE.eof))
-    if (given !== 0n && given !== value) throw new RdbChecksumError(value, given)
-    this.isOver = true
+    const found = records.next(source)
+    if (found === undefined) return
+    if (found === 'end') records.verifyChecksum(source, new Crc64(this.checksum).update(Buffer.of(OPCODE.eof)).value)
+    const next = found === 'end' ? undefined : readKey(source, records, found, start)
+    if (this.lastExpiries.length > 0) keys.push(withFieldExpiries(this.last, this.lastExpiries.splice(0)))
+    else if (this.last !== undefined) keys.push(this.last)
+    this.last = next
+    this.isOver = found === 'end'
   }
 }
 
-function readVersion(source: ByteSource): number {
-  const digits = /^(?:REDIS|VALKEY)(\d+)$/.exec(source.bytes(9))?.[1]
-  if (digits === undefined) throw corrupt('it is no RDB file; if it is compressed, unpack it first')
-  return Number(digits)
+function withFieldExpiries(dumped: DumpedKey | undefined, parts: readonly FieldExpiries[]): DumpedKey {
+  const isOwn = parts.every(({ dbIndex, key }) => dbIndex === dumped?.database && key === dumped.key)
+  const hash = isOwn ? decodeDumpPayload(Buffer.from(dumped!.dump, 'latin1')) : undefined
+  if (!(hash instanceof HashValue)) throw corrupt("field expiries don't follow their hash")
+  for (const { fields } of parts) for (const [field, atMs] of fields) if (hash.has(field)) hash.setExpiry(field, atMs)
+  return { ...dumped!, dump: dumpPayloadBytes(hash) }
+}
+
+/** In a payload as in a file, what modules have attached to a key stands before its type. */
+function readKey(source: ByteSource, records: RdbRecords, typeByte: number, headStart: number): DumpedKey {
+  const { version, database, expiresAtMs } = records
+  const head = source.buffer.subarray(headStart, source.at)
+  const key = readString(source)
+  const start = source.at
+  skipObject(source, objectTypeOf(typeByte, version))
+  const body = Buffer.concat([head, source.buffer.subarray(start, source.at), Buffer.of(version & 255, version >> 8)])
+  records.endKey()
+  return {
+    database,
+    key,
+    expiresAtMs,
+    dump: body.latin1Slice() + new Crc64().update(body).littleEndian().latin1Slice(),
+  }
 }

@@ -13,9 +13,9 @@ import { FOOTER_BYTES, hasRightChecksum } from './payload-facts.ts'
 import { corrupt } from './rdb-format-error.ts'
 
 /** A value as DUMP returns it: type, value, RDB version (2 bytes), CRC-64 of everything before it (createDumpPayload). */
-export function encodeDumpPayload(value: Value): Buffer {
+export function encodeDumpPayload(value: Value, { keepsFieldExpiries = true } = {}): Buffer {
   const sink = new ByteSink(typeof value === 'string' ? value.length + 32 : 1024)
-  sink.uint16LE(writePayload(sink, value))
+  sink.uint16LE(writePayload(sink, value, keepsFieldExpiries))
   sink.raw(checksum(sink.view()))
   return sink.take()
 }
@@ -24,8 +24,8 @@ export function encodeDumpPayload(value: Value): Buffer {
  * Writes type and value, and returns the RDB version that they need. A hash with expiring fields is written as in 7.4.
  * A 7.0 peer then refuses the payload instead of keeping those fields forever.
  */
-function writePayload(sink: ByteSink, value: Value): number {
-  if (value instanceof HashValue && value.hasExpiringFields) {
+function writePayload(sink: ByteSink, value: Value, keepsFieldExpiries: boolean): number {
+  if (keepsFieldExpiries && value instanceof HashValue && value.hasExpiringFields) {
     sink.byte(OBJECT_TYPE.hashMetadata)
     writeExpiringHash(sink, value)
     return EXPIRING_HASH_RDB_VERSION

@@ -6,8 +6,7 @@ import { corrupt } from './rdb-format-error.ts'
 /**
  * The auxiliary field that follows a hash with expiring fields in a file. RDB version 10, which Redis 7.0 reads, has no
  * type for such a hash. So it is written as a plain hash, and this field, which 7.0 skips as unknown, holds the
- * expiries. A replica that skips it stays correct all the same, because its primary sends an HDEL for each field that
- * expires.
+ * expiries. A replica that skips it gets them as commands (`FullSyncs`).
  */
 export const FIELD_EXPIRIES = 'slotscope-field-expiries'
 

@@ -2,7 +2,7 @@ import type { ByteSource } from './byte-source.ts'
 import { readLength, readUint64 } from './length.ts'
 import { OBJECT_TYPE } from './object-type.ts'
 import { corrupt } from './rdb-format-error.ts'
-import { readBlob, readString } from './string-encoding.ts'
+import { readBlob, readString, skipString } from './string-encoding.ts'
 
 /**
  * Skips a value that this engine has no type for, so that the rest of the file can be used.
@@ -11,9 +11,7 @@ import { readBlob, readString } from './string-encoding.ts'
 export function skipForeignObject(source: ByteSource, type: number): string | undefined {
   switch (type) {
     case OBJECT_TYPE.module2:
-      readUint64(source)
-      skipModuleFields(source)
-      return 'a module value'
+      return `a value of the module type ${skipModuleValue(source)}`
     case OBJECT_TYPE.hashMetadataPreGa:
       skipExpiringFields(source)
       return 'a hash with expiring fields'
@@ -24,6 +22,20 @@ export function skipForeignObject(source: ByteSource, type: number): string | un
   return undefined
 }
 
+const NAME_LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
+const NAME_LENGTH = 9
+
+/** @returns the name of its type, from a number of 64 bits: nine letters of six bits each, and a version (moduleTypeNameByID) */
+export function skipModuleValue(source: ByteSource): string {
+  const id = readUint64(source)
+  skipModuleFields(source)
+  const letters = Array.from(
+    { length: NAME_LENGTH },
+    (_, at) => NAME_LETTERS[Number((id >> BigInt(58 - 6 * at)) & 63n)],
+  )
+  return letters.join('')
+}
+
 /** Skips the fields of a module value. Each field names its kind, so this works without the module (RDB_MODULE_OPCODE_*). */
 export function skipModuleFields(source: ByteSource): void {
   for (;;) {
@@ -32,7 +44,7 @@ export function skipModuleFields(source: ByteSource): void {
     if (opcode === 1 || opcode === 2) readUint64(source)
     else if (opcode === 3) source.skip(4)
     else if (opcode === 4) source.skip(8)
-    else if (opcode === 5) readString(source)
+    else if (opcode === 5) skipString(source)
     else throw corrupt(`unknown module field ${opcode}`)
   }
 }

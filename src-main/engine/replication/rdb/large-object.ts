@@ -10,7 +10,7 @@ import { readScoreText } from './double-text.ts'
 import { readEarliest, readLaterField, readTimedField } from './expiring-hash.ts'
 import { readLength } from './length.ts'
 import { readQuicklistNode } from './object-reader.ts'
-import { OBJECT_TYPE } from './object-type.ts'
+import { OBJECT_TYPE, STREAM_TYPES } from './object-type.ts'
 import { corrupt } from './rdb-format-error.ts'
 import { StreamInProgress } from './stream-reader.ts'
 import { readBlob, readString } from './string-encoding.ts'
@@ -35,9 +35,9 @@ export interface ObjectInProgress {
 type Begin = (source: ByteSource, limits: Readonly<EncodingLimits>, type: number) => ObjectInProgress
 
 const BEGINNINGS: ReadonlyMap<number, Begin> = new Map<number, Begin>([
-  [OBJECT_TYPE.list, (source) => listOf(source, (from) => [readString(from)])],
-  [OBJECT_TYPE.listQuicklist, (source) => listOf(source, (from) => decodeZiplist(readBlob(from)))],
-  [OBJECT_TYPE.listQuicklist2, (source) => listOf(source, readQuicklistNode)],
+  [OBJECT_TYPE.list, (source, limits) => listOf(source, limits, (from) => [readString(from)])],
+  [OBJECT_TYPE.listQuicklist, (source, limits) => listOf(source, limits, (from) => decodeZiplist(readBlob(from)))],
+  [OBJECT_TYPE.listQuicklist2, (source, limits) => listOf(source, limits, readQuicklistNode)],
   [
     OBJECT_TYPE.set,
     (source, limits) =>
@@ -78,9 +78,10 @@ const BEGINNINGS: ReadonlyMap<number, Begin> = new Map<number, Begin>([
     (source, limits) => partsOf(source, new HashValue([], limits), readTimedField, 'a hash has a field twice'),
   ],
   [OBJECT_TYPE.hashMetadata, beginExpiringHash],
-  ...[OBJECT_TYPE.streamListpacks, OBJECT_TYPE.streamListpacks2, OBJECT_TYPE.streamListpacks3].map(
-    (type): [number, Begin] => [type, (source, limits) => new StreamInProgress(source, limits, type)],
-  ),
+  ...STREAM_TYPES.map((type): [number, Begin] => [
+    type,
+    (source, limits) => new StreamInProgress(source, limits, type),
+  ]),
 ])
 
 /** Starts to read a value that has many parts. For any other value, reads nothing and returns undefined: it must be read as a whole. */
@@ -114,12 +115,18 @@ function partsOf<T extends Value>(
   }
 }
 
-function listOf(source: ByteSource, readNode: (source: ByteSource) => readonly Bytes[]): ObjectInProgress {
+function listOf(
+  source: ByteSource,
+  limits: Readonly<EncodingLimits>,
+  readNode: (source: ByteSource) => readonly Bytes[],
+): ObjectInProgress {
   return partsOf(
     source,
-    new ListValue(),
+    new ListValue([], limits),
     (from, list) => {
-      for (const element of readNode(from)) list.pushTail(element)
+      const elements = readNode(from)
+      list.expect(elements)
+      for (const element of elements) list.pushTail(element)
       return true
     },
     '',

@@ -34,7 +34,7 @@ export function largeValue(value: Value): ValueOnItsWay | undefined {
   if (value.size < MIN_ELEMENTS) return undefined
   // A packed value is written as one string, however large it is.
   if (value instanceof HashValue)
-    return value.encoding() === 'listpack' ? undefined : pairsOnTheirWay(OBJECT_TYPE.hash, value.fields, writeString)
+    return value.encoding() !== 'hashtable' ? undefined : pairsOnTheirWay(OBJECT_TYPE.hash, value.fields, writeString)
   if (value instanceof SetValue)
     return value.encoding() === 'intset'
       ? undefined

@@ -35,14 +35,18 @@ export function readLengthOrEncoding(source: ByteSource): LengthOrEncoding {
 
 /** Reads a count or size. Above 2^53 it becomes inexact. That does no harm: no data holds that much, so reading on fails as truncated. */
 export function readLength(source: ByteSource): number {
-  return Number(readUint64(source))
+  return Number(readNumber(source))
 }
 
 /** Reads a length field that holds a number in its own right, such as a stream id or a time to live. */
 export function readUint64(source: ByteSource): bigint {
+  return BigInt(readNumber(source))
+}
+
+function readNumber(source: ByteSource): number | bigint {
   const first = source.byte()
   if (first >> 6 === 3) throw corrupt('an encoded string stands where a length belongs')
-  return BigInt(readLengthAfter(source, first))
+  return readLengthAfter(source, first)
 }
 
 function readLengthAfter(source: ByteSource, first: number): number | bigint {

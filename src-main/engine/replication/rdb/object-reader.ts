@@ -12,8 +12,9 @@ import { skipForeignObject } from './foreign-object.ts'
 import { decodeIntset } from './intset.ts'
 import { readLength } from './length.ts'
 import { decodeListpack } from './listpack.ts'
-import { OBJECT_TYPE } from './object-type.ts'
-import { corrupt, RdbFormatError } from './rdb-format-error.ts'
+import { OBJECT_TYPE, STREAM_TYPES } from './object-type.ts'
+import { corrupt, RdbFormatError, unsupported } from './rdb-format-error.ts'
+import { skipObject } from './skip-object.ts'
 import { readStream } from './stream-reader.ts'
 import { readBlob, readString } from './string-encoding.ts'
 import { decodeZiplist } from './ziplist.ts'
@@ -26,10 +27,24 @@ const PACKED_NODE = 2
 
 const READERS: ReadonlyMap<number, ObjectReader> = new Map<number, ObjectReader>([
   [OBJECT_TYPE.string, readString],
-  [OBJECT_TYPE.list, (source) => listOf(readStrings(source, 1))],
-  [OBJECT_TYPE.listZiplist, (source) => listOf(decodeZiplist(readBlob(source)))],
-  [OBJECT_TYPE.listQuicklist, (source) => listOf(readNodes(source, () => decodeZiplist(readBlob(source))))],
-  [OBJECT_TYPE.listQuicklist2, (source) => listOf(readNodes(source, () => readQuicklistNode(source)))],
+  [OBJECT_TYPE.list, (source, limits) => listOf(readStrings(source, 1), limits)],
+  [OBJECT_TYPE.listZiplist, (source, limits) => listOf(decodeZiplist(readBlob(source)), limits)],
+  [
+    OBJECT_TYPE.listQuicklist,
+    (source, limits) =>
+      listOf(
+        readNodes(source, () => decodeZiplist(readBlob(source))),
+        limits,
+      ),
+  ],
+  [
+    OBJECT_TYPE.listQuicklist2,
+    (source, limits) =>
+      listOf(
+        readNodes(source, () => readQuicklistNode(source)),
+        limits,
+      ),
+  ],
   [OBJECT_TYPE.set, (source, limits) => setOf(readStrings(source, 1), limits)],
   [OBJECT_TYPE.setIntset, (source, limits) => setOf(decodeIntset(readBlob(source)), limits)],
   [OBJECT_TYPE.setListpack, (source, limits) => setOf(decodeListpack(readBlob(source)), limits)],
@@ -51,9 +66,7 @@ const READERS: ReadonlyMap<number, ObjectReader> = new Map<number, ObjectReader>
   ],
   [OBJECT_TYPE.zsetZiplist, (source, limits) => sortedSetOf(scoredPairs(decodeZiplist(readBlob(source))), limits)],
   [OBJECT_TYPE.zsetListpack, (source, limits) => sortedSetOf(scoredPairs(decodeListpack(readBlob(source))), limits)],
-  ...[OBJECT_TYPE.streamListpacks, OBJECT_TYPE.streamListpacks2, OBJECT_TYPE.streamListpacks3].map(
-    (type): [number, ObjectReader] => [type, (source, limits) => readStream(source, type, limits)],
-  ),
+  ...STREAM_TYPES.map((type): [number, ObjectReader] => [type, (source, limits) => readStream(source, type, limits)]),
 ])
 
 /**
@@ -70,9 +83,13 @@ export function readObject(
 ): Value {
   const read = READERS.get(type)
   if (read !== undefined) return read(source, limits)
+  if (type === OBJECT_TYPE.array) {
+    skipObject(source, type)
+    throw unsupported('an array')
+  }
   const name = skipForeignObject(source, type)
   if (name === undefined) throw corrupt(`unknown object type ${type}`)
-  throw new RdbFormatError('unsupported', `${name} is not supported`)
+  throw unsupported(name)
 }
 
 /** Reads a count, then `perElement` strings for each element. Nothing is allocated before its bytes are there. */
@@ -118,9 +135,9 @@ function scoredPairs(texts: readonly Bytes[]): [Bytes, number][] {
   return pairs
 }
 
-function listOf(elements: readonly Bytes[]): ListValue {
+function listOf(elements: readonly Bytes[], limits: Readonly<EncodingLimits>): ListValue {
   refuseEmpty(elements)
-  return new ListValue(elements)
+  return new ListValue(elements, limits)
 }
 
 function setOf(members: readonly Bytes[], limits: Readonly<EncodingLimits>): SetValue {

@@ -35,6 +35,15 @@ export const OBJECT_TYPE = {
   valkeyHash: 22 + 256,
 } as const
 
+/** The types of streams, oldest first. Each has all that the one before it has. */
+export const STREAM_TYPES: readonly number[] = [
+  OBJECT_TYPE.streamListpacks,
+  OBJECT_TYPE.streamListpacks2,
+  OBJECT_TYPE.streamListpacks3,
+  OBJECT_TYPE.streamListpacks4,
+  OBJECT_TYPE.streamListpacks5,
+]
+
 /** The opcodes between values of an RDB file (rdb.h, RDB_OPCODE_*; slotInfo came with 7.4's version 12, slotImport with Valkey's 80). */
 export const OPCODE = {
   slotImport: 243,
@@ -57,8 +66,8 @@ export const OPCODE = {
 /** The version written into files and payloads: 7.0's, so that 7.0 peers accept them. */
 export const RDB_VERSION = 10
 
-/** The newest RDB version of Redis that can be read: that of 7.4 and 8.0. */
-const NEWEST_REDIS_VERSION = 12
+/** The newest RDB version of Redis that can be read: that of 8.8. */
+const NEWEST_REDIS_VERSION = 14
 
 /** Valkey 9 counts its versions from here. The ones in between are left to Redis (RDB_FOREIGN_VERSION_MAX). */
 const VALKEY_VERSION = 80

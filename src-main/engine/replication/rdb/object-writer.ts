@@ -18,7 +18,7 @@ import { writeBlob, writeString } from './string-encoding.ts'
 export type TypePlacement = (type: number) => void
 
 /**
- * Writes a value as Redis 7.0 would (rdbSaveObjectType, rdbSaveObject): small aggregates packed, others plain.
+ * Writes a value in RDB version 10 (rdbSaveObjectType, rdbSaveObject): small aggregates packed, others plain.
  * `placeType` is called once, before the first byte of the value.
  */
 export function writeObject(sink: ByteSink, value: Value, placeType: TypePlacement): void {
@@ -49,7 +49,7 @@ function writeList(sink: ByteSink, list: ListValue, placeType: TypePlacement): v
 }
 
 function writeHash(sink: ByteSink, hash: HashValue, placeType: TypePlacement): void {
-  if (hash.encoding() === 'listpack') {
+  if (hash.encoding() !== 'hashtable') {
     placeType(OBJECT_TYPE.hashListpack)
     return writeBlob(sink, encodeListpack([...hash.fields].flat()))
   }

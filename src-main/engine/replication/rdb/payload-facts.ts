@@ -4,7 +4,7 @@ import { ByteSource } from './byte-source.ts'
 import { crc64 } from './crc64.ts'
 import { readLength } from './length.ts'
 import { readObject } from './object-reader.ts'
-import { OBJECT_TYPE as TYPE, objectTypeOf } from './object-type.ts'
+import { OBJECT_TYPE as TYPE, objectTypeOf, STREAM_TYPES } from './object-type.ts'
 import { RdbFormatError } from './rdb-format-error.ts'
 import { skipObject } from './skip-object.ts'
 
@@ -38,13 +38,7 @@ const TYPE_BYTES: Readonly<Record<string, readonly number[]>> = {
   set: [TYPE.set, TYPE.setIntset, TYPE.setListpack],
   zset: [TYPE.zset, TYPE.zset2, TYPE.zsetZiplist, TYPE.zsetListpack],
   hash: [TYPE.hash, TYPE.hashZipmap, TYPE.hashZiplist, TYPE.hashListpack, ...EXPIRING_HASHES],
-  stream: [
-    TYPE.streamListpacks,
-    TYPE.streamListpacks2,
-    TYPE.streamListpacks3,
-    TYPE.streamListpacks4,
-    TYPE.streamListpacks5,
-  ],
+  stream: STREAM_TYPES,
   array: [TYPE.array],
 }
 const TYPE_NAMES: ReadonlyMap<number, string> = new Map(
@@ -70,7 +64,11 @@ export function versionOf(dump: Bytes): number {
 
 /** As TYPE would say it. */
 export function typeOfPayload(dump: Bytes): Bytes {
-  return TYPE_NAMES.get(dump.charCodeAt(0)) ?? OTHER_TYPE
+  return typeOfByte(dump.charCodeAt(0))
+}
+
+export function typeOfByte(typeByte: number): Bytes {
+  return TYPE_NAMES.get(typeByte) ?? OTHER_TYPE
 }
 
 /** Such a hash goes with its last field, though the key itself doesn't expire. */
@@ -103,7 +101,7 @@ export function formatOf(dump: Bytes): string {
 export function leastMemoryBytes(dump: Bytes): number {
   const source = new ByteSource(Buffer.from(dump, 'latin1'))
   try {
-    return Math.max(dump.length, skipObject(source, objectTypeOf(source.byte(), versionOf(dump))))
+    return Math.max(dump.length, skipObject(source, objectTypeOf(source.byte(), versionOf(dump))).textBytes)
   } catch (error) {
     // A newer server's type. Whether it can be loaded is for the target to say.
     if (error instanceof RdbFormatError) return dump.length

@@ -33,6 +33,11 @@ export function corrupt(message: string): RdbFormatError {
   return new RdbFormatError('corrupt', message)
 }
 
+/** `what` is the value in words, such as "an array". */
+export function unsupported(what: string): RdbFormatError {
+  return new RdbFormatError('unsupported', `${what} is not supported`)
+}
+
 export function tooLong(sizeBytes: number): RdbFormatError {
   return new RdbFormatError(
     'too-long',

@@ -7,10 +7,10 @@ import { integrityFailure } from './integrity-words.ts'
 import { readLength, readUint64 } from './length.ts'
 import { beginLargeObject, type ObjectInProgress } from './large-object.ts'
 import { readObject } from './object-reader.ts'
-import { isReadableVersion, objectTypeOf, OPCODE } from './object-type.ts'
+import { isKeyMeta, isReadableVersion, objectTypeOf, OPCODE } from './object-type.ts'
 import { corrupt, RdbChecksumError, RdbFormatError } from './rdb-format-error.ts'
 import type { RdbEntry } from './rdb-entry.ts'
-import { skipModuleAuxiliary, skipSlotImport, skipSlotInfo } from './skipped-hints.ts'
+import { skipKeyMeta, skipModuleAuxiliary, skipSlotImport, skipSlotInfo } from './skipped-hints.ts'
 import { readString } from './string-encoding.ts'
 
 const HEADER = /^(?:REDIS(\d{4})|VALKEY(\d{3}))$/
@@ -209,7 +209,8 @@ export class RdbReader {
         skipSlotInfo(source)
         return undefined
       case OPCODE.slotImport:
-        skipSlotImport(source)
+        if (isKeyMeta(opcode, this.version!)) skipKeyMeta(source)
+        else skipSlotImport(source)
         return undefined
       case OPCODE.functionPreGa:
         throw corrupt('functions of a 7.0 release candidate cannot be read')
@@ -243,7 +244,9 @@ export class RdbReader {
       this.open = undefined
       return { kind: 'entry', dbIndex, key, value, expiresAtMs }
     } catch (error) {
-      throw withKey(error, type, key)
+      const item = dropped(error, type, dbIndex, key)
+      this.open = undefined
+      return item
     }
   }
 
@@ -291,10 +294,15 @@ function readEntry(
   try {
     return { kind: 'entry', dbIndex, key, value: readObject(source, type, limits), expiresAtMs }
   } catch (error) {
-    if (!(error instanceof RdbFormatError) || (error.fault !== 'empty' && error.fault !== 'unsupported'))
-      throw withKey(error, type, key)
-    return { kind: 'dropped', dbIndex, key, fault: error.fault, why: error.message }
+    return dropped(error, type, dbIndex, key)
   }
+}
+
+/** The item for a value that was read to its end but can't be kept. @throws any other error */
+function dropped(error: unknown, type: number, dbIndex: number, key: Bytes): RdbItem {
+  if (!(error instanceof RdbFormatError) || (error.fault !== 'empty' && error.fault !== 'unsupported'))
+    throw withKey(error, type, key)
+  return { kind: 'dropped', dbIndex, key, fault: error.fault, why: error.message }
 }
 
 /** Adds the key to the error about a value that contradicts itself or is too long. */

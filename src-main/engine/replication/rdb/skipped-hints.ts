@@ -37,3 +37,22 @@ export function skipSlotInfo(source: ByteSource): void {
   readLength(source)
   readLength(source)
 }
+
+/**
+ * Skips what a stream keeps for XADD IDMP since Redis 8.6: two settings, the ids that each producer has sent lately with their entries,
+ * and two counters. Returns the number of those ids.
+ */
+export function skipProducerIds(source: ByteSource): number {
+  const skipTwoNumbers = (): unknown => [readUint64(source), readUint64(source)]
+  let idCount = 0
+  skipTwoNumbers()
+  for (let producers = readLength(source); producers > 0; producers--) {
+    readString(source)
+    for (let left = readLength(source); left > 0; left--, idCount++) {
+      readString(source)
+      skipTwoNumbers()
+    }
+  }
+  skipTwoNumbers()
+  return idCount
+}

@@ -9,17 +9,16 @@ import { toWide, type WideInteger } from '../../keyspace/wide-integer.ts'
 import type { ByteSource } from './byte-source.ts'
 import { readLength, readUint64 } from './length.ts'
 import { OBJECT_TYPE } from './object-type.ts'
-import { corrupt } from './rdb-format-error.ts'
+import { corrupt, unsupported } from './rdb-format-error.ts'
+import { skipProducerIds } from './skipped-hints.ts'
 import { readString } from './string-encoding.ts'
 import { decodeStreamNode } from './stream-node-decoder.ts'
-
-const ACTIVE_TIME_BYTES = 8
 
 type UnownedEntry = Omit<PendingEntry, 'consumer'>
 
 /**
- * Reads a stream in any of its three versions. The second added counters, the third the time when a consumer last got
- * an entry (rdbLoadObject).
+ * Reads a stream in any of its five versions. The second added counters, the third the time when a consumer last got an entry, the
+ * fourth what XADD IDMP remembers, the fifth entries that XNACK has released (rdbLoadObject). A stream that has any of the last two is unsupported.
  * @throws RdbFormatError
  */
 export function readStream(source: ByteSource, type: number, limits: Readonly<EncodingLimits>): StreamValue {
@@ -68,11 +67,16 @@ export class StreamInProgress {
     readFacts(source, stream, type)
     if (lastLiveId !== undefined && compareIds(lastLiveId, stream.lastId) > 0)
       throw corrupt('a stream has entries beyond its last id')
+    let releasedCount = 0
     for (let left = readLength(source); left > 0; left--) {
-      const group = readGroup(source, stream, type)
+      const { group, unowned } = readGroup(source, stream, type)
+      releasedCount += readReleased(source, type, unowned)
       if (stream.groups.has(group.name)) throw corrupt('stream has a group twice')
       stream.groups.set(group.name, group)
     }
+    if (type >= OBJECT_TYPE.streamListpacks4 && skipProducerIds(source) > 0)
+      throw unsupported('a stream with ids of idempotent producers (XADD IDMP)')
+    if (releasedCount > 0) throw unsupported('a stream with released entries (XNACK)')
     return stream
   }
 }
@@ -84,7 +88,10 @@ function readNodeKey(source: ByteSource): StreamId {
 }
 
 function readFacts(source: ByteSource, stream: StreamValue, type: number): void {
-  if (readLength(source) !== stream.length) throw corrupt('stream length does not match its entries')
+  const length = readLength(source)
+  // Redis 5 and 6 have written streams whose length still counts trimmed entries. The entries themselves are sound.
+  const isOvercounted = type === OBJECT_TYPE.streamListpacks && length > stream.length && stream.length > 0
+  if (length !== stream.length && !isOvercounted) throw corrupt('stream length does not match its entries')
   stream.lastId = readId(source)
   if (type === OBJECT_TYPE.streamListpacks) {
     stream.refreshFirstId()
@@ -96,7 +103,11 @@ function readFacts(source: ByteSource, stream: StreamValue, type: number): void 
   stream.entriesAdded = toWide(readUint64(source))
 }
 
-function readGroup(source: ByteSource, stream: StreamValue, type: number): ConsumerGroup {
+function readGroup(
+  source: ByteSource,
+  stream: StreamValue,
+  type: number,
+): { group: ConsumerGroup; unowned: IdIndex<UnownedEntry> } {
   const name = readString(source)
   const lastId = readId(source)
   const group = new ConsumerGroup(
@@ -106,8 +117,15 @@ function readGroup(source: ByteSource, stream: StreamValue, type: number): Consu
   )
   const unowned = readUnowned(source)
   for (let left = readLength(source); left > 0; left--) readConsumer(source, type, group, unowned)
+  return { group, unowned }
+}
+
+/** Reads the ids of the pending entries that no consumer owns, and returns their number. */
+function readReleased(source: ByteSource, type: number, unowned: IdIndex<UnownedEntry>): number {
+  const count = type >= OBJECT_TYPE.streamListpacks5 ? readLength(source) : 0
+  for (let left = count; left > 0; left--) unowned.delete(readRawId(source))
   if (unowned.size > 0) throw corrupt('a pending stream entry belongs to no consumer')
-  return group
+  return count
 }
 
 /** Minus one, as a 64-bit number, means that the count is unknown. */
@@ -132,7 +150,7 @@ function readConsumer(source: ByteSource, type: number, group: ConsumerGroup, un
   const name = readString(source)
   if (group.consumers.has(name)) throw corrupt('Duplicate stream consumer detected')
   const consumer: Consumer = group.createConsumer(name, Number(source.int64LE()))
-  if (type === OBJECT_TYPE.streamListpacks3) source.skip(ACTIVE_TIME_BYTES)
+  consumer.activeAtMs = type >= OBJECT_TYPE.streamListpacks3 ? Number(source.int64LE()) : consumer.seenAtMs
   for (let left = readLength(source); left > 0; left--) {
     const entry = unowned.delete(readRawId(source))
     if (entry === undefined) throw corrupt('a consumer has a stream entry pending that its group has not')

@@ -3,7 +3,7 @@ import { integerFromText } from '../../keyspace/integer-text.ts'
 import type { ByteSink } from './byte-sink.ts'
 import type { ByteSource } from './byte-source.ts'
 import { readLength, readLengthOrEncoding, STRING_ENCODING, writeLength } from './length.ts'
-import { lzfCompress, lzfDecompress } from './lzf.ts'
+import { checkLzfSizes, lzfCompress, lzfDecompress, lzfHead } from './lzf.ts'
 import { corrupt } from './rdb-format-error.ts'
 
 /** Texts up to the first length are tried as integers, texts from the second length on are tried with compression (rdbSaveRawString). */
@@ -59,6 +59,26 @@ export function readBlob(source: ByteSource): Buffer {
   if ('length' in head) return source.view(head.length)
   if (head.encoding === STRING_ENCODING.lzf) return readCompressed(source)
   return Buffer.from(String(readInteger(source, head.encoding)), 'latin1')
+}
+
+/**
+ * Reads past a string without unpacking it.
+ * @param head gets its first bytes, unless it is an encoded integer
+ * @returns its size, unpacked
+ */
+export function skipString(source: ByteSource, head?: Uint8Array): number {
+  const field = readLengthOrEncoding(source)
+  if ('encoding' in field && field.encoding !== STRING_ENCODING.lzf)
+    return String(readInteger(source, field.encoding)).length
+  const isPlain = 'length' in field
+  const storedBytes = isPlain ? field.length : readLength(source)
+  const plainBytes = isPlain ? storedBytes : readLength(source)
+  checkLzfSizes(storedBytes, plainBytes)
+  const headBytes = head === undefined ? 0 : Math.min(storedBytes, isPlain ? head.length : 2 * head.length)
+  if (head !== undefined && isPlain) head.set(source.view(headBytes))
+  else if (head !== undefined) lzfHead(source.view(headBytes), head)
+  source.skip(storedBytes - headBytes)
+  return plainBytes
 }
 
 function readInteger(source: ByteSource, encoding: number): number {

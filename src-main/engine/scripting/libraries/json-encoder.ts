@@ -126,7 +126,8 @@ class Encoder {
         api.lua_settop(thread, -3)
         return -1
       }
-      if (key > max) max = key
+      // cjson keeps it in an int, so a timestamp as a key makes the table an object.
+      if (key > max) max = key < 2 ** 31 ? key : -(2 ** 31)
       count++
       api.lua_settop(thread, -2)
     }

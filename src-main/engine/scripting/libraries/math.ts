@@ -1,3 +1,4 @@
+import { checkInt } from '../long-integers.ts'
 import type { LuaMachine } from '../lua/lua-machine.ts'
 import type { LuaTable } from '../lua/lua-table.ts'
 
@@ -29,14 +30,14 @@ export function openMath(lua: LuaMachine): LuaTable {
         api.lua_pushnumber(thread, fraction)
         return 1
       }
-      const low = count === 1 ? 1 : api.luaL_checkinteger(thread, 1)
-      const high = api.luaL_checkinteger(thread, count)
+      const low = count === 1 ? 1 : checkInt(lua, thread, 1)
+      const high = checkInt(lua, thread, count)
       if (low > high) lua.failArgument(thread, count, 'interval is empty')
-      api.lua_pushnumber(thread, Math.floor(fraction * (high - low + 1)) + low)
+      api.lua_pushnumber(thread, Math.floor(fraction * ((high - low + 1) | 0)) + low)
       return 1
     },
     randomseed: (thread) => {
-      state = ((BigInt(api.luaL_checkinteger(thread, 1)) & 0xffffffffn) << 16n) | LOW_BITS
+      state = ((BigInt(checkInt(lua, thread, 1)) & 0xffffffffn) << 16n) | LOW_BITS
       return 0
     },
   }

@@ -18,18 +18,16 @@ const SHARED = new Set([
   'unsubscribe',
 ])
 
-/** Of CLIENT, a sentinel has what Redis 7.0's has. Tools count its commands. */
-const LATER_SUBCOMMANDS = new Set(['no-touch', 'setinfo'])
-
 /** Every command of a sentinel. It has no keys. */
 export const sentinelCommands: readonly CommandSpec[] = [
-  ...allCommands.filter(({ name }) => SHARED.has(name)).map(withoutLater),
+  ...allCommands.filter(({ name }) => SHARED.has(name)).map(withoutKeys),
   ...ownVersions,
   sentinelCommand,
 ]
 
-function withoutLater(spec: CommandSpec): CommandSpec {
-  return spec.name === 'client'
-    ? { ...spec, subcommands: spec.subcommands!.filter(({ name }) => !LATER_SUBCOMMANDS.has(name)) }
-    : spec
+/** CLIENT NO-TOUCH is about keys. */
+function withoutKeys(spec: CommandSpec): CommandSpec {
+  return spec.subcommands === undefined
+    ? spec
+    : { ...spec, subcommands: spec.subcommands.filter(({ name }) => name !== 'no-touch') }
 }

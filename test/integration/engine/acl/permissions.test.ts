@@ -7,8 +7,9 @@ const KINDS: readonly (readonly [string, () => Promise<TestServer>])[] = [
   ['our node', () => startOurs()],
   ...(hasRedisServer ? [['redis-server', () => startRedisServer()] as const] : []),
 ]
-const NO_KEY = '-NOPERM this user has no permissions to access one of the keys used as arguments\r\n'
-const noCommand = (name: string): string => `-NOPERM this user has no permissions to run the '${name}' command\r\n`
+const NO_KEY = '-NOPERM No permissions to access a key\r\n'
+const noCommand = (name: string): RegExp =>
+  new RegExp(`^-NOPERM User \\w+ has no permissions to run the '${name.replace('|', '\\|')}' command\r\n$`)
 
 /** Who may do what; redis-server goes through the same, to show that the expectations are right. */
 describe.each(KINDS)('users of %s', (_kind, start) => {
@@ -37,11 +38,11 @@ describe.each(KINDS)('users of %s', (_kind, start) => {
   it('may run what was allowed and nothing else, subcommands by their own names', async () => {
     const connection = await as('reader', '+get', '+config|get', '+select|0', 'allkeys')
     expect(await connection.ask('GET', 'a')).toBe('$-1\r\n')
-    expect(await connection.ask('SET', 'a', '1')).toBe(noCommand('set'))
+    expect(await connection.ask('SET', 'a', '1')).toMatch(noCommand('set'))
     expect(await connection.ask('CONFIG', 'GET', 'port')).toMatch(/^\*2/)
-    expect(await connection.ask('CONFIG', 'SET', 'port', '1')).toBe(noCommand('config|set'))
+    expect(await connection.ask('CONFIG', 'SET', 'port', '1')).toMatch(noCommand('config|set'))
     expect(await connection.ask('SELECT', '0')).toBe('+OK\r\n')
-    expect(await connection.ask('SELECT', '1')).toBe(noCommand('select'))
+    expect(await connection.ask('SELECT', '1')).toMatch(noCommand('select'))
     expect(await connection.ask('RESET')).toBe('+RESET\r\n')
     expect(await connection.ask('ACL', 'WHOAMI')).toBe('$7\r\ndefault\r\n')
   })
@@ -71,7 +72,7 @@ describe.each(KINDS)('users of %s', (_kind, start) => {
     expect(await connection.ask('GET', 'a')).toBe('$-1\r\n')
     expect(await connection.ask('GET', 'b')).toBe(NO_KEY)
     expect(await connection.ask('SET', 'b', '1')).toBe('+OK\r\n')
-    expect(await connection.ask('DEL', 'b')).toBe(noCommand('del'))
+    expect(await connection.ask('DEL', 'b')).toMatch(noCommand('del'))
   })
 
   it('loses a right between MULTI and EXEC: that command fails, the others run', async () => {
@@ -91,10 +92,10 @@ describe.each(KINDS)('users of %s', (_kind, start) => {
     await server.redis.call('ACL', 'LOG', 'RESET')
     expect(await connection.ask('EVAL', "return redis.call('get', 'a')", '0')).toBe('$-1\r\n')
     expect(await connection.ask('EVAL', "return redis.call('get', 'b')", '0')).toMatch(
-      /^-ERR The user executing the script can't access at least one of the keys/,
+      /^-ERR ACL failure in script: No permissions to access a key/,
     )
     expect(await connection.ask('EVAL', "return redis.call('set', 'a', 1)", '0')).toMatch(
-      /^-ERR The user executing the script can't run this command or subcommand/,
+      /^-ERR ACL failure in script: User \w+ has no permissions to run/,
     )
     expect(
       await connection.ask('EVAL', "return {redis.acl_check_cmd('get', 'a'), redis.acl_check_cmd('get', 'b')}", '0'),
@@ -127,7 +128,7 @@ describe.each(KINDS)('users of %s', (_kind, start) => {
 
   it('may use the channels its patterns say, patterns of channels letter by letter', async () => {
     const connection = await as('listener', '+@pubsub', '&news.*')
-    const refusal = '-NOPERM this user has no permissions to access one of the channels used as arguments\r\n'
+    const refusal = '-NOPERM No permissions to access a channel\r\n'
     expect(await connection.ask('PUBLISH', 'news.a', 'x')).toBe(':0\r\n')
     expect(await connection.ask('PUBLISH', 'olds', 'x')).toBe(refusal)
     expect(await connection.ask('PSUBSCRIBE', 'news.a*')).toBe(refusal)
@@ -156,7 +157,7 @@ describe.each(KINDS)('users of %s', (_kind, start) => {
     await expect(server.redis.call('ACL', 'SETUSER', 'kept', '+set', '+nonsense')).rejects.toThrow(
       "ERR Error in ACL SETUSER modifier '+nonsense': Unknown command or category name in ACL",
     )
-    expect(await connection.ask('SET', 'a', '1')).toBe(noCommand('set'))
+    expect(await connection.ask('SET', 'a', '1')).toMatch(noCommand('set'))
   })
 
   it('has rules written down that make it again', async () => {

@@ -75,18 +75,14 @@ describe('a blocked client', () => {
   })
 
   it.each([
-    [
-      'its group is destroyed',
-      ['xgroup', 'destroy', 's', 'g'],
-      'NOGROUP the consumer group this client was blocked on no longer exists',
-    ],
-    ['its stream is deleted', ['del', 's'], 'UNBLOCKED the stream key no longer exists'],
-  ])('counts as failed when %s', async (_, [name, ...args], message) => {
+    ['its group is destroyed', ['xgroup', 'destroy', 's', 'g']],
+    ['its stream is deleted', ['del', 's']],
+  ])('counts as failed when %s', async (_, [name, ...args]) => {
     const side = await ours()
     await side.server.redis.xgroup('CREATE', 's', 'g', '$', 'MKSTREAM')
     const a = await blockedIn(side, 'a', 'xreadgroup', 'group', 'g', 'ann', 'block', '0', 'streams', 's', '>')
     await side.server.redis.call(name!, ...args)
-    expect(await a.next()).toBe(`-${message}\r\n`)
+    expect(await a.next()).toBe("-NOGROUP No such key 's' or consumer group 'g' in XREADGROUP with GROUP option\r\n")
     expect(await side.server.redis.info('commandstats')).toMatch(
       /cmdstat_xreadgroup:calls=1,.*rejected_calls=0,failed_calls=1/,
     )

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { ConfigError } from '../../../../src-main/engine/config/config-error.ts'
 import { Config } from '../../../../src-main/engine/config/config.ts'
 import { systemConfigFiles } from '../../../../src-main/engine/ports/system-config-files.ts'
+import { REFERENCE_KIND, serverProgram } from '../../../tools/support/server-kinds.ts'
 import { hasRedisServer } from '../replication/redis-server.ts'
 
 /** Command lines neither server may start with. */
@@ -43,7 +44,6 @@ const BAD: readonly (readonly string[])[] = [
   ['--active-expire-effort', '11'],
   ['--hz', '-1'],
   ['--appendonly', 'maybe'],
-  ['--sentinel-thing', '1'],
   ['--latency-tracking-info-percentiles', '101'],
   ['--latency-tracking-info-percentiles', 'x'],
   ['--oom-score-adj-values', '1', '2'],
@@ -73,7 +73,9 @@ function ours(argv: readonly string[]): string {
 
 describe.skipIf(!hasRedisServer)('configuration errors read as redis-server words them', () => {
   it.each(BAD.map((argv) => ({ argv, line: argv.join(' ') })))('$line', ({ argv }) => {
-    const real = spawnSync('redis-server', [...argv], { encoding: 'utf8', timeout: 5000 })
+    // Redis 8.0 first looks for a module with an unknown setting. A node has none, so it refuses at once, as 7.0 does.
+    const program = serverProgram(argv[0] === '--nosuch' ? 'redis-server' : REFERENCE_KIND)
+    const real = spawnSync(program, [...argv], { encoding: 'utf8', timeout: 5000 })
     expect(real.status).toBe(1)
     expect(ours(argv)).toBe(told(real.stderr + real.stdout))
   })

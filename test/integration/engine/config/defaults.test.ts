@@ -12,7 +12,7 @@ describe.skipIf(!hasRedisServer)('the settings', () => {
   })
   afterAll(() => server.stop())
 
-  it('are those of redis-server 7.0, with its defaults', async () => {
+  it('are those of redis-server 8.0, with its defaults', async () => {
     const reply = (await server.redis.call('CONFIG', 'GET', '*')) as string[]
     const theirs = new Map(
       Array.from({ length: reply.length / 2 }, (_, index) => [reply[2 * index]!, reply[2 * index + 1]!]),

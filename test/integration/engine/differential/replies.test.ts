@@ -1,6 +1,5 @@
 import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { isMissing } from '../../../tools/support/program.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { startNodes, stopNodes, type TestNode, untilClusterOk } from '../../../tools/support/redis-nodes.ts'
 import { bitmaps } from './commands/bitmaps.ts'
@@ -10,7 +9,7 @@ import { hashes } from './commands/hashes.ts'
 import { hyperLogLogs } from './commands/hyperloglogs.ts'
 import { keys } from './commands/keys.ts'
 import { lists } from './commands/lists.ts'
-import { newer } from './commands/newer.ts'
+import { hashFields, keyConditions, newer } from './commands/newer.ts'
 import { scripts } from './commands/scripts.ts'
 import { clients, settings, shapes, users } from './commands/server.ts'
 import { sets } from './commands/sets.ts'
@@ -62,6 +61,7 @@ const TYPES: Readonly<Record<string, readonly string[]>> = {
   lists,
   sets,
   hashes,
+  'hash fields': hashFields,
   blocking,
   'sorted sets': sortedSets,
   'equal scores': equalScores,
@@ -77,15 +77,15 @@ const TYPES: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** Sent as they are meant: a wrong word would ask for elements in an order that nobody promises. */
-const SOUND: ReadonlySet<readonly string[]> = new Set([sortingSets])
+const SOUND: ReadonlySet<readonly string[]> = new Set([sortingSets, keyConditions])
 
-describe.skipIf(isMissing('redis-server', 'comparison of every reply with its own'))(
+describe.skipIf(isKindMissing('redis-8', 'comparison of every reply with its own'))(
   'replies of an embedded node and of redis-server',
   () => {
     let nodes: TestNode[]
 
     beforeAll(async () => {
-      nodes = [...(await startNodes('slotscope', 1, STANDALONE)), ...(await startNodes('redis-server', 1, STANDALONE))]
+      nodes = [...(await startNodes('slotscope', 1, STANDALONE)), ...(await startNodes('redis-8', 1, STANDALONE))]
     })
     afterAll(() => stopNodes(nodes))
 
@@ -115,6 +115,7 @@ describe.skipIf(isKindMissing('valkey-9', 'comparison of replies to newer comman
     for (const protocol of [2, 3] as const) {
       it(`are equal for generated sequences of newer commands over RESP${protocol}`, async () => {
         await expectEqualReplies(nodes, newer, { protocol, runs: SEQUENCES })
+        await expectEqualReplies(nodes, keyConditions, { protocol, runs: SEQUENCES })
       })
     }
   },
@@ -124,7 +125,7 @@ describe.skipIf(isKindMissing('valkey-9', 'comparison of replies to newer comman
 const UNOWNED_SLOT = 7365
 
 describe.each([
-  ['redis-server', cluster],
+  ['redis-8', cluster],
   ['valkey-9', clusterPatterns],
 ] as const)('replies in cluster mode of an embedded node and of %s', (kind, templates) => {
   describe.skipIf(isKindMissing(kind, 'comparison of every reply with its own'))(
@@ -160,7 +161,9 @@ async function expectEqualReplies(
       SOUND.has(templates) ? commandOf(template, pools) : sometimesWrong(commandOf(template, pools)),
     ),
   )
-  const sequence = fc.array(command, { minLength: 5, maxLength: 40 })
+  // In a pipeline, Redis 8.0 doesn't answer a login with a wrong user at all.
+  const answered = command.filter((words) => words[0] !== 'AUTH' || words.length !== 3)
+  const sequence = fc.array(answered, { minLength: 5, maxLength: 40 })
   let compared = 0
   const compare = (commands: readonly Command[]): Promise<void> => {
     compared++

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { RawConnection } from '../server/raw-connection.ts'
 import { AttackedNode } from './attacked-node.ts'
 
-const NO_KEY = '-NOPERM this user has no permissions to access one of the keys used as arguments\r\n'
+const NO_KEY = '-NOPERM No permissions to access a key\r\n'
 
 let node: AttackedNode
 beforeAll(async () => {
@@ -15,8 +15,12 @@ describe('rules that are no rules', () => {
 
   it('CVE-2024-31227: key patterns with permissions and no pattern', () =>
     node.withstands(async (client) => {
-      for (const rule of ['%', '%R', '%W', '%RW', '%~', '%X~a', '%R a', '%~a b'])
+      for (const rule of ['%', '%~', '%X~a', '%R a', '%~a b'])
         expect(await client.ask('ACL', 'SETUSER', 'u', rule), rule).toMatch(/^-ERR Error in ACL SETUSER modifier '/)
+      // Redis 8.0 takes these for the empty pattern. The crash came when it listed them.
+      for (const rule of ['%R', '%W', '%RW', '(%R)'])
+        expect(await client.ask('ACL', 'SETUSER', 'u', rule), rule).toBe('+OK\r\n')
+      expect(await client.ask('ACL', 'LIST')).toContain(' ~ resetchannels -@all (%R~ resetchannels -@all)')
       expect(await client.ask('ACL', 'SETUSER', 'u', `%${'R'.repeat(100_000)}~a`)).toMatch(/^[+-]/)
       expect(await client.ask('ACL', 'DRYRUN', 'u', 'GET', 'a')).toMatch(/^[-$]/)
     }))
@@ -35,8 +39,6 @@ describe('rules that are no rules', () => {
       for (const rule of [
         '(%',
         '(%)',
-        '(%R)',
-        '(%R ~a)',
         '(>password)',
         '(on)',
         '(reset)',
@@ -98,9 +100,11 @@ describe('the keys that are checked are the keys that are used', () => {
       'GEORADIUS mine 1 2 3 m STORE STORE STORE other',
       'GEORADIUSBYMEMBER mine m 3 m STORE STORE STOREDIST other',
       'XREAD COUNT STREAMS STREAMS other 0',
-      'XREAD BLOCK STREAMS STREAMS other STREAMS 0',
       'XREADGROUP GROUP STREAMS mine STREAMS other >',
     ])
+    expect(await limited.ask(...'XREAD BLOCK STREAMS STREAMS other STREAMS 0'.split(' '))).toBe(
+      '-ERR timeout is not an integer or out of range\r\n',
+    )
     expect(await limited.ask('SORT', 'mine', 'STORE', 'other', 'STORE', 'BY'), 'the last destination counts').toBe(
       ':2\r\n',
     )
@@ -110,9 +114,7 @@ describe('the keys that are checked are the keys that are used', () => {
     await node.withstands(async (admin) => {
       expect(
         await limited.ask('EVAL', "return redis.call('sort', 'mine', 'store', 'BY', 'store', 'other')", '1', 'mine'),
-      ).toMatch(
-        /^-ERR The user executing the script can't access at least one of the keys mentioned in the command arguments/,
-      )
+      ).toMatch(/^-ERR ACL failure in script: No permissions to access a key/)
       expect(await admin.ask('GET', 'other')).toBe('$1\r\nx\r\n')
     })
   })

@@ -162,7 +162,7 @@ describe('requests that name a key twice, or none', () => {
         [`COMMAND GETKEYS SINTERCARD ${GREATEST} a`, invalid],
         ['COMMAND GETKEYS MIGRATE h 1 k 0 10 KEYS a', invalid],
         ['COMMAND GETKEYS XREAD STREAMS a', arity],
-        ['COMMAND GETKEYS XREAD STREAMS a b c', '*1\r\n$1\r\na\r\n'],
+        ['COMMAND GETKEYS XREAD STREAMS a b c', invalid],
         ['COMMAND GETKEYS MSETNX a', arity],
         ['COMMAND GETKEYS MSET a 1 b', '*2\r\n$1\r\na\r\n$1\r\nb\r\n'],
         ['COMMAND GETKEYS SORT_RO a BY w_* GET g_*', '*1\r\n$1\r\na\r\n'],

@@ -48,10 +48,10 @@ describe('CVE-2022-36021, CVE-2024-31228: patterns that match in exponential tim
           await client.ask('ACL', 'SETUSER', 'u', 'on', 'nopass', 'reset', '+@all', `~${pattern}`, `&${pattern}`),
         ).toBe('+OK\r\n')
         expect(await client.ask('ACL', 'DRYRUN', 'u', 'GET', LONG_TEXT)).toMatch(
-          /^\$\d+\r\nThis user has no permissions to access the 'a+' key\r\n$/,
+          /^\$\d+\r\nUser \w+ has no permissions to access the 'a+' key\r\n$/,
         )
         expect(await client.ask('ACL', 'DRYRUN', 'u', 'PUBLISH', LONG_TEXT, 'm')).toMatch(
-          /^\$\d+\r\nThis user has no permissions to access the 'a+' channel\r\n$/,
+          /^\$\d+\r\nUser \w+ has no permissions to access the 'a+' channel\r\n$/,
         )
       }
     }))

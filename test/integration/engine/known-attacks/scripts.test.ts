@@ -152,7 +152,9 @@ describe('Lua itself', () => {
         "local part = ('x'):rep(1000000) return load(function() return part end) == nil",
         /^-ERR user_script:1: not enough memory/,
       ],
-      ...['getfenv', 'setfenv', 'debug', 'os', 'io', 'require', 'package', 'module', 'dofile', 'loadfile', 'print'].map(
+      ['return type(os.clock)', /^\$8\r\nfunction\r\n$/],
+      ['local count = 0 for _ in pairs(os) do count = count + 1 end return count', /^:1\r\n$/],
+      ...['getfenv', 'setfenv', 'debug', 'io', 'require', 'package', 'module', 'dofile', 'loadfile', 'print'].map(
         (name) =>
           [
             `return ${name}`,

@@ -139,15 +139,13 @@ describe.skipIf(!hasRedisServer)('files between redis-server and us', () => {
     expect(await dataset(real)).toEqual(await dataset(ours))
   })
 
-  it('says how many keys it had to leave out, and loads the rest', async () => {
+  it('refuses a file with a key that it cannot hold, names that, and leaves the file', async () => {
     const folder = newFolder()
     const moduleValue = '\x07\x01m\x81\x01\x02\x03\x04\x05\x06\x07\x08\x02\x05\x00'
-    writeFileSync(
-      join(folder, 'dump.rdb'),
-      Buffer.from(`REDIS0010\xfe\x00${moduleValue}\x00\x01a\x011\xff${'\x00'.repeat(8)}`, 'latin1'),
-    )
-    const ours = await started(startOurs([], folder))
-    expect(await ours.redis.keys('*')).toEqual(['a'])
+    const bytes = Buffer.from(`REDIS0010\xfe\x00${moduleValue}\x00\x01a\x011\xff${'\x00'.repeat(8)}`, 'latin1')
+    writeFileSync(join(folder, 'dump.rdb'), bytes)
+    await expect(startOurs([], folder)).rejects.toThrow("the first: 'm' (a value of the module type AQIDBAUGB")
+    expect(readFileSync(join(folder, 'dump.rdb'))).toEqual(bytes)
   })
 
   it('brings the streams and functions of a real server', async () => {

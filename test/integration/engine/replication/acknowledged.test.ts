@@ -26,56 +26,24 @@ function begin(settings?: Readonly<Record<string, string>>): {
 }
 
 describe('who waits for replicas (WAIT)', () => {
-  it('hears of them as soon as they are enough', () => {
+  it('hears of each acknowledgement, until it stops listening', () => {
     const {
       network,
       node,
       replicas: [one, two],
     } = begin()
     node.run('SET', 'a', '1')
-    const heard: (number | undefined)[] = []
+    const heard: number[] = []
     const { offset } = node.replication
-    node.replication.waitForReplicas(offset, 2, 0, (count) => heard.push(count))
+    const stop = node.replication.watchAcknowledgements(() => heard.push(node.replication.countAcknowledged(offset)))
     network.time.settle()
     expect(one.take().endsWith(GETACK)).toBe(true)
     one.say('REPLCONF', 'ACK', String(offset))
     two.say('REPLCONF', 'ACK', String(offset - 1n))
-    expect([heard, node.replication.countAcknowledged(offset)]).toEqual([[], 1])
     two.say('REPLCONF', 'ACK', String(offset))
-    one.say('REPLCONF', 'ACK', String(offset))
-    expect(heard).toEqual([2])
-  })
-
-  it('hears how many there are when the time is up, and nothing after giving up', () => {
-    const {
-      network,
-      node,
-      replicas: [one],
-    } = begin()
-    node.run('SET', 'a', '1')
-    const heard: string[] = []
-    const { offset } = node.replication
-    node.replication.waitForReplicas(offset, 2, 500, (count) => heard.push(`first: ${count}`))
-    const stop = node.replication.waitForReplicas(offset, 1, 500, (count) => heard.push(`second: ${count}`))
     stop()
     one.say('REPLCONF', 'ACK', String(offset))
-    network.time.pass(499)
-    expect(heard).toEqual([])
-    network.time.pass(1)
-    expect(heard).toEqual(['first: 1'])
-  })
-
-  it('hears that there is nothing to wait for any more when the node follows another, or stops', () => {
-    for (const end of [
-      (node: MemoryNode) => node.replication.becomeReplicaOf('127.0.0.1', 7005),
-      (node: MemoryNode) => node.replication.close(),
-    ]) {
-      const { node } = begin()
-      const heard: unknown[] = []
-      node.replication.waitForReplicas(1n, 1, 1000, (count) => heard.push(count))
-      end(node)
-      expect(heard).toEqual([undefined])
-    }
+    expect(heard).toEqual([1, 1, 2])
   })
 })
 

@@ -67,6 +67,8 @@ describe('INFO replication', () => {
       'master_sync_in_progress:0',
       `slave_read_repl_offset:${offset}`,
       `slave_repl_offset:${offset}`,
+      'replica_full_sync_buffer_size:0',
+      'replica_full_sync_buffer_peak:0',
       'slave_priority:7',
       'slave_read_only:1',
       'replica_announced:0',
@@ -76,17 +78,32 @@ describe('INFO replication', () => {
     ])
   })
 
+  it('shows the same offset all through the pause of a failover, although a client sends WAIT', () => {
+    const { network, primary } = pairInSync()
+    primary.run('SET', 'a', '1')
+    const { replication } = primary
+    const { offset } = replication
+    const counts: number[] = []
+    replication.isPaused = true
+    replication.watchAcknowledgements(() => counts.push(replication.countAcknowledged(offset)))
+    network.time.pass(2000)
+    expect(linesOf(primary)).toContain(`master_repl_offset:${offset}`)
+    expect(counts).toEqual([1, 1])
+  })
+
   it('of a replica that has lost its primary', () => {
     const { network, primary, replica } = pairInSync()
     network.serve(7000, (socket) => socket.destroy())
     primary.replication.close()
     network.time.pass(4000)
-    expect(linesOf(replica).slice(3, 10)).toEqual([
+    expect(linesOf(replica).slice(3, 12)).toEqual([
       'master_link_status:down',
       'master_last_io_seconds_ago:-1',
       'master_sync_in_progress:0',
       `slave_read_repl_offset:${primary.replication.offset}`,
       `slave_repl_offset:${primary.replication.offset}`,
+      'replica_full_sync_buffer_size:0',
+      'replica_full_sync_buffer_peak:0',
       'master_link_down_since_seconds:4',
       'slave_priority:100',
     ])
@@ -103,7 +120,7 @@ describe('INFO replication', () => {
     const { replication } = node
     replication.becomeReplicaOf('127.0.0.1', 7000)
     network.time.settle()
-    expect([linesOf(node)[3], linesOf(node)[8], replication.dataAgeMs]).toEqual([
+    expect([linesOf(node)[3], linesOf(node)[10], replication.dataAgeMs]).toEqual([
       'master_link_status:down',
       'master_link_down_since_seconds:-1',
       Infinity,
@@ -115,12 +132,14 @@ describe('INFO replication', () => {
     expect(linesOf(node)).toContain('master_sync_perc:0.00')
     primary.write('$800\r\nREDIS0010')
     network.time.pass(3000)
-    expect(linesOf(node).slice(3, 15)).toEqual([
+    expect(linesOf(node).slice(3, 17)).toEqual([
       'master_link_status:down',
       'master_last_io_seconds_ago:-1',
       'master_sync_in_progress:1',
       'slave_read_repl_offset:0',
       'slave_repl_offset:0',
+      'replica_full_sync_buffer_size:0',
+      'replica_full_sync_buffer_peak:0',
       'master_sync_total_bytes:800',
       'master_sync_read_bytes:9',
       'master_sync_left_bytes:791',

@@ -63,7 +63,28 @@ describe('a replica that cannot follow its primary', () => {
   it('is sent a key of a type it has no value for', async () => {
     primary.aftermath = (socket) => void socket.write(payload(FILE_WITH_MODULE_VALUE), 'latin1')
     await replica.redis.replicaof('127.0.0.1', primary.port)
-    await expectDistrust(/the first: vectors \(a module value/)
+    await expectDistrust(/the first: vectors \(a value of the module type/)
+  })
+
+  it('keeps its keys if the snapshot that it then asks for cannot be loaded', async () => {
+    primary.aftermath = (socket) => void socket.write(payload(FILE) + command('FROBNICATE'), 'latin1')
+    await replica.redis.replicaof('127.0.0.1', primary.port)
+    await until('it lost track', async () => (await replica.info('slave_priority')) === '0')
+    primary.aftermath = (socket) => void socket.write(payload(rdbFile('\x63\x03new\x01?')), 'latin1')
+    await expectDistrust(/Failed trying to load/)
+  })
+
+  it.each([
+    ['none of a transaction with an unknown command', command('FROBNICATE'), 'data'],
+    ['none of a transaction for a database that it lacks', command('SELECT', '99') + command('DEL', 'k'), 'data'],
+    ['the rest of a transaction with an unknown option', command('SET', 'k', 'v', 'IFSUNNY'), 'data12'],
+  ])('runs %s', async (_, middle, expected) => {
+    const queued = command('APPEND', 'held', '1') + middle + command('APPEND', 'held', '2')
+    primary.aftermath = (socket) =>
+      void socket.write(payload(FILE) + command('MULTI') + queued + command('EXEC'), 'latin1')
+    await replica.redis.replicaof('127.0.0.1', primary.port)
+    await until('it lost track', () => log().includes('This replica lacks data of its master.'))
+    expect(await replica.redis.get('held')).toBe(expected)
   })
 
   it('is whole again after a synchronization that brought all', async () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { ClientPause } from '../../../../src-main/engine/client/client-pause.ts'
 import type { NodeServices } from '../../../../src-main/engine/node-services.ts'
 import { migrateKeys, type MigrateRequest } from '../../../../src-main/engine/replication/migrate/migration.ts'
 import { MigrationTargets } from '../../../../src-main/engine/replication/migrate/migration-targets.ts'
@@ -12,6 +13,8 @@ interface Scene {
   readonly network: MemoryNetwork
   readonly node: MemoryNode
   readonly targets: MigrationTargets
+  readonly clientPause: ClientPause
+  readonly replication: { role: string }
   /** Commands that replicas are sent. */
   readonly propagated: string[]
   /** The target's end of each connection. */
@@ -24,7 +27,11 @@ function begin(settings: Readonly<Record<string, string>> = {}): Scene {
   const node = network.node(7000, settings)
   const targets = new MigrationTargets(network.time, (_, port) => network.dial(7000, port).asSocket)
   const propagated: string[] = []
+  const clientPause = new ClientPause(network.time)
+  const replication = { role: 'primary' }
   const services = {
+    clientPause,
+    replication,
     migrationTargets: targets,
     clock: network.time,
     config: node.config,
@@ -45,7 +52,7 @@ function begin(settings: Readonly<Record<string, string>> = {}): Scene {
       credentials: undefined,
       ...options,
     })
-  return { network, node, targets, propagated, links: Talker.at(network, 7100), migrate }
+  return { network, node, targets, clientPause, replication, propagated, links: Talker.at(network, 7100), migrate }
 }
 
 /** Lets promises and the network go on until all wait for something. */
@@ -117,93 +124,83 @@ describe('MIGRATE', () => {
     expect(await again).toBeUndefined()
   })
 
-  it('sends a key again that changed on its way, and deletes it only then', async () => {
+  it('sends a key that is named twice only once', async () => {
     const scene = begin()
     scene.node.run('SET', 'a', '1')
-    const moved = scene.migrate(['a'])
+    const moved = scene.migrate(['a', 'a'], { replace: true })
     await settled(scene)
-    scene.node.run('APPEND', 'a', '2')
-    scene.links[0]!.take()
+    expect(scene.links[0]!.take()).toBe(SELECT + requestBytes(['RESTORE', 'a', '0', payload('1'), 'REPLACE']))
+    scene.node.run('INCR', 'other')
     scene.links[0]!.write('+OK\r\n+OK\r\n')
     await settled(scene)
-    expect([scene.links[0]!.take(), scene.node.run('GET', 'a')]).toEqual([
-      requestBytes(['RESTORE', 'a', '0', payload('12'), 'REPLACE']),
-      '$2\r\n12\r\n',
-    ])
-    scene.links[0]!.write('+OK\r\n')
-    expect([await moved, scene.node.run('GET', 'a')]).toEqual([undefined, '$-1\r\n'])
+    expect([await moved, scene.propagated]).toEqual([undefined, ['0: DEL a']])
+    expect(scene.links[0]!.take()).toBe('')
   })
 
-  it('gives up on a key that changes all the time, and keeps it', async () => {
+  it('says NOKEY, not OK, if its keys have gone while it connected', async () => {
+    const scene = begin()
+    scene.node.run('SET', 'a', '1')
+    const moved = scene.migrate(['a'])
+    scene.node.run('DEL', 'a')
+    await settled(scene)
+    expect([await moved, scene.links[0]!.take()]).toEqual(['NOKEY', ''])
+  })
+
+  it('keeps a key that has changed in spite of the pause, and says so', async () => {
     const scene = begin()
     scene.node.run('SET', 'a', '1')
     const moved = scene.migrate(['a'])
     await settled(scene)
-    scene.links[0]!.write('+OK\r\n')
-    for (let round = 0; round < 8; round++) {
-      scene.node.run('APPEND', 'a', '!')
-      scene.links[0]!.write('+OK\r\n')
-      await settled(scene)
-    }
-    expect(await moved).toBe('IOERR keys change faster than they can be sent to target instance')
-    expect(scene.node.run('GET', 'a')).toBe('$9\r\n1!!!!!!!!\r\n')
+    expect(scene.clientPause.isActive).toBe(true)
+    scene.node.run('APPEND', 'a', '2')
+    scene.links[0]!.write('+OK\r\n+OK\r\n')
+    expect([await moved, scene.node.run('GET', 'a'), scene.clientPause.isActive]).toEqual([
+      'IOERR key changed while migrating to target instance',
+      '$2\r\n12\r\n',
+      false,
+    ])
   })
 
-  it.each([
-    ['no', ''],
-    ['yes', requestBytes(['ASKING'])],
-  ])('takes back a key that was deleted here on its way (cluster: %s)', async (cluster, asking) => {
-    const scene = begin({ 'cluster-enabled': cluster })
+  it('leaves a key at the target that has gone here, as with a slot that was given away', async () => {
+    const scene = begin({ 'cluster-enabled': 'yes' })
     scene.node.run('SET', 'a', '1')
-    scene.node.run('SET', 'b', '2')
-    const moved = scene.migrate(['a', 'b'])
+    const moved = scene.migrate(['a'])
     await settled(scene)
     scene.node.run('DEL', 'a')
     scene.links[0]!.take()
-    scene.links[0]!.write('+OK\r\n+OK\r\n+OK\r\n')
-    await settled(scene)
-    expect(scene.links[0]!.take()).toBe(asking + requestBytes(['DEL', 'a']))
-    scene.links[0]!.write(asking === '' ? ':1\r\n' : '+OK\r\n:1\r\n')
-    expect([await moved, scene.node.databases[0]!.size]).toEqual([undefined, 0])
-  })
-})
-
-describe('MIGRATE of a key that is on its way to another target', () => {
-  it('waits, and finds no key once that one has it', async () => {
-    const scene = begin()
-    const others = Talker.at(scene.network, 7101)
-    scene.node.run('SET', 'a', '1')
-    const moved = [scene.migrate(['a']), scene.migrate(['a'], { port: 7101 })]
-    await settled(scene)
     scene.links[0]!.write('+OK\r\n+OK\r\n')
-    await settled(scene)
-    expect([others, await Promise.all(moved)]).toEqual([[], [undefined, 'NOKEY']])
+    expect([await moved, scene.links[0]!.take()]).toEqual([undefined, ''])
   })
 
-  it('does not let clients be sent to the first target for what they have deleted here', async () => {
-    const scene = begin()
-    const { links, node, targets } = scene
-    node.run('SET', 'a', '1')
-    const moved = [scene.migrate(['a']), scene.migrate(['a'], { port: 7101 })]
-    await settled(scene)
-    node.run('DEL', 'a')
-    expect(targets.keysUnderWay.has('a')).toBe(true)
-    links[0]!.write('+OK\r\n+OK\r\n')
-    await settled(scene)
-    links[0]!.write(':1\r\n')
-    expect([await Promise.all(moved), targets.keysUnderWay.size]).toEqual([[undefined, 'NOKEY'], 0])
-  })
-
-  it('sends it after all when that one has failed', async () => {
+  it.each([
+    ['primary', undefined, ['0: DEL a']],
+    ['replica', 'IOERR instance state changed (master -> replica?) while migrating to target instance', []],
+  ])('deletes nothing in the pause of a failover, after which the node is a %s', async (role, outcome, propagated) => {
     const scene = begin()
     scene.node.run('SET', 'a', '1')
-    const moved = [scene.migrate(['a'], { port: 7101 }), scene.migrate(['a'])]
+    const moved = scene.migrate(['a'])
     await settled(scene)
+    scene.clientPause.start('write', Infinity, 'failover')
     scene.links[0]!.write('+OK\r\n+OK\r\n')
-    expect([await Promise.all(moved), scene.node.run('GET', 'a')]).toEqual([
-      ['IOERR error or timeout writing to target instance', undefined],
-      '$-1\r\n',
+    await settled(scene)
+    expect(scene.propagated).toEqual([])
+    scene.clientPause.end('failover')
+    scene.replication.role = role
+    expect([await moved, scene.propagated, scene.node.databases[0]!.size]).toEqual([
+      outcome,
+      propagated,
+      1 - propagated.length,
     ])
+  })
+
+  it('waits for a slow target longer than a connection is kept idle', async () => {
+    const scene = begin()
+    scene.node.run('SET', 'a', '1')
+    const moved = scene.migrate(['a'], { timeoutMs: 60_000 })
+    await settled(scene)
+    scene.network.time.pass(30_000)
+    scene.links[0]!.write('+OK\r\n+OK\r\n')
+    expect([await moved, scene.links.length]).toEqual([undefined, 1])
   })
 })
 
@@ -297,20 +294,5 @@ describe('connections to targets', () => {
       true,
       false,
     ])
-  })
-
-  it('serve one after the other, also when one fails', async () => {
-    const { targets } = begin()
-    const order: string[] = []
-    const failing = targets.inTurn('there', 1, ['a'], async () => {
-      await Promise.resolve()
-      order.push('first')
-      throw new Error('it fails')
-    })
-    const second = targets.inTurn('there', 1, ['b'], () => Promise.resolve(order.push('second')))
-    const elsewhere = targets.inTurn('there', 2, ['c'], () => Promise.resolve(order.push('elsewhere')))
-    await expect(failing).rejects.toThrow('it fails')
-    await Promise.all([second, elsewhere])
-    expect(order).toEqual(['elsewhere', 'first', 'second'])
   })
 })

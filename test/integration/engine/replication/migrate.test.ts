@@ -1,5 +1,7 @@
-import { createServer, type Server } from 'node:net'
+import { once } from 'node:events'
+import { connect, createServer, type Server } from 'node:net'
 import type { AddressInfo } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, describe, expect, it } from 'vitest'
 import { startOurs } from './our-node.ts'
 import { DATASET, DATASET_KEYS } from './rdb/dataset.ts'
@@ -91,6 +93,75 @@ describe.skipIf(!hasRedisServer)('MIGRATE', () => {
     expect(await ours.redis.dbsize()).toBe(0)
   })
 
+  it.each([startOurs, startRedisServer])('lets a write that comes meanwhile run after the move', async (start) => {
+    const [source, target] = [await started(start()), await started(startRedisServer())]
+    const other = source.redis.duplicate()
+    await other.mset('a', '1', 'b', '2')
+    await target.redis.call('CLIENT', 'PAUSE', 60_000, 'WRITE')
+    const moved = migrate(source, target.port, '', 0, 2 ** 31, 'REPLACE', 'KEYS', 'a', 'a', 'b')
+    await expect.poll(() => target.redis.info('clients')).toContain('blocked_clients:1')
+    const read = other.call('EVAL_RO', "return redis.call('exists', 'a')", 0)
+    const written = Promise.all([read, other.del('a'), other.append('b', 'new')])
+    await target.redis.call('CLIENT', 'UNPAUSE')
+    expect([await moved, await written, await target.redis.mget('a', 'b')]).toEqual(['OK', [0, 0, 3], ['1', '2']])
+    other.disconnect()
+  })
+
+  it.each([startOurs, startRedisServer])(
+    'runs all that clients have sent before they left meanwhile',
+    async (start) => {
+      const [source, target] = [await started(start()), await started(startRedisServer())]
+      const sockets = [0, 1, 2, 3].map(() => connect(source.port, '127.0.0.1').setEncoding('latin1'))
+      const [mover, silent, halfClosed, popper] = sockets
+      await Promise.all([source.redis.set('a', '1'), ...sockets.map((socket) => once(socket, 'connect'))])
+      await target.redis.call('CLIENT', 'PAUSE', 60_000, 'WRITE')
+      mover.end(`CLIENT REPLY SKIP\r\nMIGRATE 127.0.0.1 ${target.port} a 0 60000\r\nINCR mover\r\n`)
+      await expect.poll(() => target.redis.info('clients')).toContain('blocked_clients:1')
+      silent.write('CLIENT REPLY OFF\r\nINCR silent\r\nINCR silent\r\n', () => silent.destroy())
+      halfClosed.end('INCR half\r\nINCR half\r\n')
+      popper.end('BLPOP queue 0\r\n')
+      await sleep(200)
+      await target.redis.call('CLIENT', 'UNPAUSE')
+      const replies = await Promise.all(
+        [mover, halfClosed, popper].map(async (socket) => (await socket.toArray()).join('')),
+      )
+      expect(replies).toEqual([':1\r\n', ':1\r\n:2\r\n', ''])
+      await expect.poll(() => source.redis.mget('mover', 'silent', 'half')).toEqual(['1', '2', '2'])
+      await expect.poll(() => source.redis.info('clients')).toContain('connected_clients:1\r')
+    },
+  )
+
+  it.each([startOurs, startRedisServer])('leaves a long pipeline with the system meanwhile', async (start) => {
+    const [source, target] = [await started(start()), await started(startRedisServer())]
+    await source.redis.multi().set('a', '1').config('SET', 'client-query-buffer-limit', '1mb').exec()
+    const writer = connect(source.port, '127.0.0.1').setEncoding('latin1')
+    await Promise.all([once(writer, 'connect'), target.redis.call('CLIENT', 'PAUSE', 60_000, 'WRITE')])
+    const moved = migrate(source, target.port, 'a', 0, 60_000)
+    await expect.poll(() => target.redis.info('clients')).toContain('blocked_clients:1')
+    writer.end(`RPUSH list ${'x'.repeat(1000)}\r\n`.repeat(1500))
+    await sleep(200)
+    await target.redis.call('CLIENT', 'UNPAUSE')
+    await Promise.all([moved, writer.toArray()])
+    expect(await source.redis.llen('list')).toBe(1500)
+  })
+
+  it('keeps a key, and fails, if a failover comes between', async () => {
+    const [ours, replica, target] = await Promise.all([startOurs(), startOurs(), startRedisServer()].map(started))
+    const other = ours.redis.duplicate()
+    await replica.redis.replicaof('127.0.0.1', ours.port)
+    await other.set('a', '1')
+    await expect.poll(() => replica.redis.get('a'), { timeout: 20_000 }).toBe('1')
+    await target.redis.call('CLIENT', 'PAUSE', 60_000, 'WRITE')
+    const moved = migrate(ours, target.port, 'a', 0, 60_000).catch(String)
+    await expect.poll(() => target.redis.info('clients')).toContain('blocked_clients:1')
+    await expect.poll(() => other.call('FAILOVER').catch(String), { timeout: 20_000 }).toBe('OK')
+    await expect.poll(() => replica.redis.info('replication'), { timeout: 20_000 }).toContain('role:master')
+    await target.redis.call('CLIENT', 'UNPAUSE')
+    expect(await moved).toContain('IOERR instance state changed')
+    expect([await other.get('a'), await replica.redis.get('a')]).toEqual(['1', '1'])
+    other.disconnect()
+  })
+
   it('deletes for its replicas too', async () => {
     const ours = await started(startOurs())
     const replica = await started(startRedisServer())
@@ -140,46 +211,9 @@ describe('MIGRATE to a target that misbehaves', () => {
     target!.close()
     await ours.redis.set('a', '1')
     await expect(migrate(ours, port, 'a', 0, 300)).rejects.toThrow('IOERR error or timeout writing to target instance')
+    await expect(ours.redis.call('MIGRATE', '', port, 'a', 0, 300)).rejects.toThrow('connecting to the client')
     await expect(ours.redis.call('MIGRATE', 'nosuch.invalid', port, 'a', 0, 300)).rejects.toThrow(
       'IOERR error or timeout connecting to the client',
     )
-  })
-
-  it('sends a key again that changed after it was sent, and deletes it only then', async () => {
-    const ours = await started(startOurs())
-    const other = ours.redis.duplicate()
-    const requests: string[] = []
-    let restores = 0
-    const port = await listen((write, data) => {
-      requests.push(data)
-      if (data.includes('SELECT')) write('+OK\r\n')
-      if (!data.includes('RESTORE')) return
-      restores++
-      if (restores > 1) return write('+OK\r\n')
-      void other.append('a', ' changed').then(() => write('+OK\r\n'))
-    })
-    await ours.redis.set('a', 'value')
-    expect(await migrate(ours, port, 'a', 0, 2000)).toBe('OK')
-    other.disconnect()
-    expect(restores).toBe(2)
-    expect(requests.at(-1)).toContain('value changed')
-    expect(requests.at(-1)).toContain('REPLACE')
-    expect(await ours.redis.exists('a')).toBe(0)
-  })
-
-  it('takes a key back that was deleted here after it was sent', async () => {
-    const ours = await started(startOurs())
-    const other = ours.redis.duplicate()
-    const requests: string[] = []
-    const port = await listen((write, data) => {
-      requests.push(data)
-      if (data.includes('SELECT')) write('+OK\r\n')
-      if (data.includes('RESTORE')) void other.del('a').then(() => write('+OK\r\n'))
-      else write(':1\r\n')
-    })
-    await ours.redis.set('a', 'value')
-    expect(await migrate(ours, port, 'a', 0, 2000)).toBe('OK')
-    other.disconnect()
-    expect(requests.at(-1)).toBe('*2\r\n$3\r\nDEL\r\n$1\r\na\r\n')
   })
 })

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import { freePorts } from '../../../tools/support/free-ports.ts'
-import { isMissing } from '../../../tools/support/program.ts'
+import { isKindMissing, type RealKind, REFERENCE_KIND, serverProgram } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
 
-export const hasRedisServer = !isMissing('redis-server', 'replication and RDB files against the real server')
+export const hasRedisServer = !isKindMissing(REFERENCE_KIND, 'replication and RDB files against the real server')
 
 /** A server of a test, real or ours, with a connection to it. */
 export interface TestServer {
@@ -19,10 +19,14 @@ export interface TestServer {
 }
 
 /** A real redis-server with a folder and a port of its own. */
-export async function startRedisServer(args: readonly string[] = [], folder = newFolder()): Promise<TestServer> {
+export async function startRedisServer(
+  args: readonly string[] = [],
+  folder = newFolder(),
+  kind: RealKind = REFERENCE_KIND,
+): Promise<TestServer> {
   const [port] = (await freePorts(1)) as [number]
   const child = spawn(
-    'redis-server',
+    serverProgram(kind),
     [
       '--port',
       String(port),
@@ -143,7 +147,7 @@ function canonical(type: string, reply: unknown): unknown {
 }
 
 /**
- * A stream as XINFO tells it, without what a replica is not told: when a consumer was last seen, and how many entries a group has read.
+ * A stream as XINFO tells it, without what a replica is not told: when a consumer was last seen or active, and how many entries a group has read.
  * Nodes are cut as each server is configured.
  */
 function streamContent(reply: unknown): unknown {
@@ -151,11 +155,17 @@ function streamContent(reply: unknown): unknown {
   const parts = reply.map(streamContent)
   return parts.filter(
     (_, at) =>
-      at === 0 || !/^(seen-time|entries-read|lag|radix-tree-keys|radix-tree-nodes)$/.test(String(parts[at - 1])),
+      at === 0 ||
+      !/^(seen-time|active-time|entries-read|lag|radix-tree-keys|radix-tree-nodes)$/.test(String(parts[at - 1])),
   )
 }
 
 /** The dataset's sum as the server itself works it out: for many keys, of types both servers print alike. */
 export async function digest(server: TestServer): Promise<string> {
   return String(await server.redis.call('DEBUG', 'DIGEST'))
+}
+
+/** Whether a command is of the module that the real server always has. Only its names are listed in capitals. */
+export function isOfVectorSets(name: string): boolean {
+  return /^V[A-Z]+$/.test(name)
 }

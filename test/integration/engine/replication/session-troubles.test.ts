@@ -59,7 +59,7 @@ describe('a replica says to its primary', () => {
         ['AUTH', 'copy', 'secret'],
         ['REPLCONF', 'listening-port', '7777'],
         ['REPLCONF', 'ip-address', '10.0.0.9'],
-        ['REPLCONF', 'capa', 'eof', 'capa', 'psync2'],
+        ['REPLCONF', 'capa', 'eof', 'capa', 'psync2', 'capa', 'slotscope-field-expiries'],
         ['REPLCONF', 'version', FOLLOWED_VERSION],
       ]
         .map((words) => requestBytes(words))
@@ -215,7 +215,7 @@ describe('a replica that cannot follow what it is sent', () => {
     const file = `REDIS0010\xfe\0\0\x04held\x04data\x07\x07vectors\x01\0\xff${'\0'.repeat(8)}`
     scene.links[0]!.write(`+FULLRESYNC ${ID} 0\r\n$${file.length}\r\n${file}`)
     expect(scene.node.replication.dataFlaw).toBe(
-      '1 keys of the primary are missing here, because their types are not supported; the first: vectors (a module value is not supported)',
+      '1 keys of the primary are missing here, because their types or databases are not supported; the first: vectors (a value of the module type AAAAAAAAA is not supported)',
     )
     expect(scene.node.run('GET', 'held')).toBe('$4\r\ndata\r\n')
   })

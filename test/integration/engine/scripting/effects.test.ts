@@ -121,7 +121,7 @@ describe('scripts in a cluster', () => {
     expect(await node.call('EVAL', 'return 1', '1', 'foo')).toBe('-CLUSTERDOWN Hash slot not served\r\n')
     expect(await node.call('EVAL', 'return 1', '2', 'a{x}', 'b{y}')).toMatch(/^-(CROSSSLOT|CLUSTERDOWN)/)
     expect(await node.eval("return redis.call('get','foo')")).toMatch(
-      /^-ERR Script attempted to access a non local key in a cluster node script: /,
+      /^-ERR Script attempted to access a slot not served script: /,
     )
     expect(await node.eval("return redis.call('get','bar')")).toBe('$-1\r\n')
     const crossing = "redis.call('get','bar') return redis.call('get','hello')"

@@ -49,11 +49,16 @@ describe('hostile scripts', () => {
   })
 
   it('one that cannot make way is ended, and told why', async () => {
-    const reply = await server.eval(
-      "redis.call('set','written','yes') table.sort({1,2,3}, function() while true do end end)",
-    )
+    const reply = await server.eval('table.sort({1,2,3}, function() while true do end end)')
     expect(reply).toMatch(/^-ERR Script ran for 5000 milliseconds past the 300 of busy-reply-threshold/)
-    expect(await server.call('GET', 'written')).toBe('$3\r\nyes\r\n')
+  })
+
+  it('one that has written is not ended halfway, and sees the time go on', async () => {
+    const wait = "local t = redis.call('time')[1] + 7 while redis.call('time')[1] + 0 < t do end"
+    const reply = await server.eval(
+      `redis.call('set','n',1) table.sort({1,2}, function() ${wait} end) return redis.call('incr','n')`,
+    )
+    expect(reply).toBe(':2\r\n')
   })
 
   it('leaves nothing behind for the next script', async () => {

@@ -99,89 +99,81 @@ function outline({ kind, children }: ReplyTree): string {
   return children.length === 0 ? kind : `${kind}(${children.map(outline).join(' ')})`
 }
 
-describe.skipIf(isKindMissing('redis-server', 'answers of a sentinel'))(
-  'a sentinel answers as redis-sentinel does',
-  () => {
-    let nodes: TestNode[] = []
-    let sentinels: RealSentinel[] = []
-    beforeAll(async () => {
-      const [primary, replica, ours, real] = (await freePorts(4)) as [number, number, number, number]
-      nodes = [
-        await startNode('redis-server', primary, []),
-        await startNode('redis-server', replica, ['--replicaof', `127.0.0.1 ${primary}`]),
-      ]
-      const lines = [
-        `sentinel monitor main 127.0.0.1 ${primary} 2`,
-        'sentinel monitor lonely 127.0.0.1 1 3',
-        'sentinel down-after-milliseconds lonely 600000',
-      ]
-      sentinels = await Promise.all([
-        startSentinel('slotscope', ours, lines),
-        startSentinel('redis-server', real, lines),
-      ])
-      await until(
-        'both know each other and the replica',
-        async () => {
-          const seen = await Promise.all(
-            sentinels.flatMap((each) => [each.instances('sentinels'), each.instances('replicas')]),
-          )
-          return seen.every((list) => list.length === 1 && list[0]!['master-link-status'] !== 'err')
-        },
-        30_000,
-      )
-    })
-    afterAll(() => Promise.all([...sentinels.map((each) => each.remove()), ...nodes.map((node) => node.stop())]))
+describe.skipIf(isKindMissing('redis-8', 'answers of a sentinel'))('a sentinel answers as redis-sentinel does', () => {
+  let nodes: TestNode[] = []
+  let sentinels: RealSentinel[] = []
+  beforeAll(async () => {
+    const [primary, replica, ours, real] = (await freePorts(4)) as [number, number, number, number]
+    nodes = [
+      await startNode('redis-8', primary, []),
+      await startNode('redis-8', replica, ['--replicaof', `127.0.0.1 ${primary}`]),
+    ]
+    const lines = [
+      `sentinel monitor main 127.0.0.1 ${primary} 2`,
+      'sentinel monitor lonely 127.0.0.1 1 3',
+      'sentinel down-after-milliseconds lonely 600000',
+    ]
+    sentinels = await Promise.all([startSentinel('slotscope', ours, lines), startSentinel('redis-8', real, lines)])
+    await until(
+      'both know each other and the replica',
+      async () => {
+        const seen = await Promise.all(
+          sentinels.flatMap((each) => [each.instances('sentinels'), each.instances('replicas')]),
+        )
+        return seen.every((list) => list.length === 1 && list[0]!['master-link-status'] !== 'err')
+      },
+      30_000,
+    )
+  })
+  afterAll(() => Promise.all([...sentinels.map((each) => each.remove()), ...nodes.map((node) => node.stop())]))
 
-    async function both(requests: readonly string[], protocol: 2 | 3): Promise<[ReplyTree[], ReplyTree[]]> {
-      const wires = await Promise.all(sentinels.map(({ port }) => Wire.open(port, protocol)))
-      const replies = await Promise.all(
-        wires.map((wire) => wire.exchange(requests.map((request) => request.split(' ')))),
-      )
-      for (const wire of wires) wire.close()
-      return replies.map((list) => list.map(parseReply)) as [ReplyTree[], ReplyTree[]]
-    }
+  async function both(requests: readonly string[], protocol: 2 | 3): Promise<[ReplyTree[], ReplyTree[]]> {
+    const wires = await Promise.all(sentinels.map(({ port }) => Wire.open(port, protocol)))
+    const replies = await Promise.all(wires.map((wire) => wire.exchange(requests.map((request) => request.split(' ')))))
+    for (const wire of wires) wire.close()
+    return replies.map((list) => list.map(parseReply)) as [ReplyTree[], ReplyTree[]]
+  }
 
-    for (const protocol of [2, 3] as const) {
-      it(`word for word where nothing depends on the moment, over RESP${protocol}`, async () => {
-        const [ours, real] = await both(SAME, protocol)
-        const told = (replies: readonly ReplyTree[]): string[] =>
-          replies.map((reply, at) => `${SAME[at]}: ${SAME[at] === 'ROLE' ? unordered(reply) : JSON.stringify(reply)}`)
-        expect(told(ours)).toEqual(told(real))
-      })
-    }
-
-    it('with the same fields in the same order', async () => {
-      const [ours, real] = await both(ALIKE, 3)
+  for (const protocol of [2, 3] as const) {
+    it(`word for word where nothing depends on the moment, over RESP${protocol}`, async () => {
+      const [ours, real] = await both(SAME, protocol)
       const told = (replies: readonly ReplyTree[]): string[] =>
-        replies.map((reply, at) => `${ALIKE[at]}: ${outline(reply)}`)
+        replies.map((reply, at) => `${SAME[at]}: ${SAME[at] === 'ROLE' ? unordered(reply) : JSON.stringify(reply)}`)
       expect(told(ours)).toEqual(told(real))
     })
+  }
 
-    it('to INFO with the same sections, and the same fields of its own', async () => {
-      const texts = await Promise.all(sentinels.map(({ redis }) => redis.info()))
-      const [ours, real] = texts.map((text) => [...text.matchAll(/^# .*$/gm)].map(String))
-      expect(ours).toEqual(real)
-      // The order of primaries is that of a hash table.
-      const own = texts.map((text) =>
-        text
-          .slice(text.indexOf('# Sentinel'))
-          .replace(/^master\d+/gm, 'master')
-          .split('\r\n')
-          .sort(),
-      )
-      expect(own[0]).toEqual(own[1])
-    })
+  it('with the same fields in the same order', async () => {
+    const [ours, real] = await both(ALIKE, 3)
+    const told = (replies: readonly ReplyTree[]): string[] =>
+      replies.map((reply, at) => `${ALIKE[at]}: ${outline(reply)}`)
+    expect(told(ours)).toEqual(told(real))
+  })
 
-    it('to COMMAND with the same commands, flags and rights', async () => {
-      const names = ((await sentinels[1]!.call('COMMAND', 'LIST')) as string[]).sort()
-      expect(((await sentinels[0]!.call('COMMAND', 'LIST')) as string[]).sort()).toEqual(names)
-      const [ours, real] = await both(
-        names.map((name) => `COMMAND INFO ${name}`),
-        2,
-      )
-      const told = (replies: readonly ReplyTree[]): string[] =>
-        replies.map((reply) => JSON.stringify(reply.children[0]?.children.slice(0, 9)))
-      expect(told(ours)).toEqual(told(real))
-    })
-  },
-)
+  it('to INFO with the same sections, and the same fields of its own', async () => {
+    const texts = await Promise.all(sentinels.map(({ redis }) => redis.info()))
+    const [ours, real] = texts.map((text) => [...text.matchAll(/^# .*$/gm)].map(String))
+    expect(ours).toEqual(real)
+    // The order of primaries is that of a hash table.
+    const own = texts.map((text) =>
+      text
+        .slice(text.indexOf('# Sentinel'))
+        .replace(/^master\d+/gm, 'master')
+        .split('\r\n')
+        .sort(),
+    )
+    expect(own[0]).toEqual(own[1])
+  })
+
+  it('to COMMAND with the same commands, flags and rights', async () => {
+    const names = ((await sentinels[1]!.call('COMMAND', 'LIST')) as string[]).sort()
+    expect(((await sentinels[0]!.call('COMMAND', 'LIST')) as string[]).sort()).toEqual(names)
+    const [ours, real] = await both(
+      names.map((name) => `COMMAND INFO ${name}`),
+      2,
+    )
+    const told = (replies: readonly ReplyTree[]): string[] =>
+      replies.map((reply) => JSON.stringify(reply.children[0]?.children.slice(0, 9)))
+    expect(told(ours)).toEqual(told(real))
+  })
+})

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
 import { freePorts } from '../../../tools/support/free-ports.ts'
 import { slotscope } from '../../../tools/support/program.ts'
-import { isKindMissing, type ServerKind } from '../../../tools/support/server-kinds.ts'
+import { isKindMissing, REFERENCE_KIND, type ServerKind } from '../../../tools/support/server-kinds.ts'
 import { type RealSentinel, startSentinel } from './real-sentinel.ts'
 
 const ID = 'b'.repeat(40)
@@ -50,26 +50,29 @@ describe.skipIf(isKindMissing('redis-server', 'the file of a sentinel'))('sentin
       .map((line) => line.replace(' sanitize-payload', ''))
       .sort()
 
-  it('is rewritten as redis-sentinel does it', async () => {
-    const ports = await freePorts(2)
-    sentinels = await Promise.all(
-      (['slotscope', 'redis-server'] as const).map((kind, at) => startSentinel(kind, ports[at]!, LINES)),
-    )
-    for (const sentinel of sentinels) {
-      await sentinel.call('SENTINEL', 'SET', 'other', 'quorum', 3)
-      await sentinel.call('SENTINEL', 'MONITOR', 'new', '127.0.0.1', 5, 1)
-    }
-    const [ours, real] = sentinels.map(comparable)
-    // Redis 7.0 writes a password with a blank so that it can't be read back.
-    const broken = 'sentinel auth-pass main a b'
-    expect(real).toEqual(expect.arrayContaining([broken, NEWER_DEFAULT]))
-    expect(ours).toEqual(
-      real!
-        .filter((line) => line !== NEWER_DEFAULT)
-        .map((line) => (line === broken ? 'sentinel auth-pass main "a b"' : line))
-        .sort(),
-    )
-  })
+  it.skipIf(isKindMissing(REFERENCE_KIND, 'how a sentinel rewrites its file'))(
+    'is rewritten as redis-sentinel does it',
+    async () => {
+      const ports = await freePorts(2)
+      sentinels = await Promise.all(
+        (['slotscope', REFERENCE_KIND] as const).map((kind, at) => startSentinel(kind, ports[at]!, LINES)),
+      )
+      for (const sentinel of sentinels) {
+        await sentinel.call('SENTINEL', 'SET', 'other', 'quorum', 3)
+        await sentinel.call('SENTINEL', 'MONITOR', 'new', '127.0.0.1', 5, 1)
+      }
+      const [ours, real] = sentinels.map(comparable)
+      // Redis writes a password with a blank so that it can't be read back.
+      const broken = 'sentinel auth-pass main a b'
+      expect(real).toEqual(expect.arrayContaining([broken, NEWER_DEFAULT]))
+      expect(ours).toEqual(
+        real!
+          .filter((line) => line !== NEWER_DEFAULT)
+          .map((line) => (line === broken ? 'sentinel auth-pass main "a b"' : line))
+          .sort(),
+      )
+    },
+  )
 
   it.each<[ServerKind, ServerKind]>([
     ['slotscope', 'redis-server'],

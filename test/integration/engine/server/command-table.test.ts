@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { hasRedisServer, startRedisServer, type TestServer } from '../replication/redis-server.ts'
+import { hasRedisServer, isOfVectorSets, startRedisServer, type TestServer } from '../replication/redis-server.ts'
 import { startOurs } from '../replication/our-node.ts'
 import { parseReply } from '../commands/differential/reply-tree.ts'
 import { RawConnection } from './raw-connection.ts'
@@ -27,7 +27,7 @@ describe.skipIf(!hasRedisServer)('COMMAND', () => {
     const all = await names(ours)
     // Subcommands are listed, and not counted.
     expect(await ours.ask('COMMAND', 'COUNT')).toBe(`:${all.filter((name) => !name.includes('|')).length}\r\n`)
-    expect((await names(real)).filter((name) => !all.includes(name))).toEqual([])
+    expect((await names(real)).filter((name) => !all.includes(name) && !isOfVectorSets(name))).toEqual([])
     const pattern = parseReply(await ours.ask('COMMAND', 'LIST', 'FILTERBY', 'PATTERN', 'config*')).children.map(
       ({ text }) => text,
     )

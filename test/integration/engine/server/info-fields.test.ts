@@ -3,10 +3,11 @@ import { until } from '../../../tools/support/until.ts'
 import { startOurs } from '../replication/our-node.ts'
 import { hasRedisServer, startRedisServer, type TestServer, untilInSync } from '../replication/redis-server.ts'
 
-/** Fields of redis-server 7.0.15 that mean nothing here, and why. */
+/** Fields of redis-server that mean nothing here, and why. */
 const ABSENT: Readonly<Record<string, string>> = {
   'Server.atomicvar_api': 'names how C shares variables between threads',
   'Server.gcc_version': 'names the C compiler; node_version says what runs this node',
+  'Modules.module': 'names the module of vector sets',
 }
 
 /** Names, numbers or not. */
@@ -29,7 +30,7 @@ async function started(server: Promise<TestServer>): Promise<TestServer> {
 }
 
 /** Whatever the names of commands, errors and databases are, these sections hold nothing else. */
-const FREE_NAMES = /^(Commandstats|Errorstats|Latencystats|Keyspace)\./
+const FREE_NAMES = /^(Commandstats|Errorstats|Latencystats|Keyspace|Keysizes)\./
 
 /** All fields by name, with the section each stands in. */
 async function fieldsOf(server: TestServer): Promise<ReadonlyMap<string, string>> {
@@ -138,6 +139,13 @@ const COUNTED = [
   'Clients.blocked_clients',
   'Clients.tracking_clients',
   'Clients.clients_in_timeout_table',
+  'Clients.pubsub_clients',
+  'Clients.watching_clients',
+  'Clients.total_watched_keys',
+  'Clients.total_blocking_keys',
+  'Stats.acl_access_denied_auth',
+  'Stats.acl_access_denied_cmd',
+  'Stats.acl_access_denied_key',
   'Memory.number_of_cached_scripts',
   'Memory.number_of_functions',
   'Memory.number_of_libraries',

@@ -175,8 +175,8 @@ describe.each(KINDS)('between the connections of %s', (kind, start) => {
 
   it('CLIENT PAUSE ends by itself', async () => {
     const client = await open()
-    await client.ask('CLIENT', 'PAUSE', '80')
     const startedMs = performance.now()
+    await client.ask('CLIENT', 'PAUSE', '80')
     expect(await client.ask('PING')).toBe('+PONG\r\n')
     expect(performance.now() - startedMs).toBeGreaterThan(50)
   })
@@ -279,16 +279,18 @@ describe('our node alone', () => {
     client.close()
   })
 
-  it('names itself a Redis 7.2 in HELLO, and tells what it is', async () => {
+  it('names itself a Redis 8.0 in HELLO, and tells what it is', async () => {
     const client = await RawConnection.open(server.port)
     expect(await client.ask('HELLO', '3', 'SETNAME', 'me')).toMatch(
-      /^%7\r\n\$6\r\nserver\r\n\$5\r\nredis\r\n\$7\r\nversion\r\n\$5\r\n7\.2\.\d\r\n\$5\r\nproto\r\n:3\r\n\$2\r\nid\r\n:\d+\r\n\$4\r\nmode\r\n\$10\r\nstandalone\r\n\$4\r\nrole\r\n\$6\r\nmaster\r\n\$7\r\nmodules\r\n\*0\r\n$/,
+      /^%7\r\n\$6\r\nserver\r\n\$5\r\nredis\r\n\$7\r\nversion\r\n\$5\r\n8\.0\.\d\r\n\$5\r\nproto\r\n:3\r\n\$2\r\nid\r\n:\d+\r\n\$4\r\nmode\r\n\$10\r\nstandalone\r\n\$4\r\nrole\r\n\$6\r\nmaster\r\n\$7\r\nmodules\r\n\*0\r\n$/,
     )
     expect(await client.ask('CLIENT', 'SETINFO', 'LIB-NAME', 'test(a)')).toBe('+OK\r\n')
     expect(await client.ask('CLIENT', 'SETINFO', 'LIB-VER', 'a b')).toBe(
       '-ERR lib-ver cannot contain spaces, newlines or special characters.\r\n',
     )
-    expect(await client.ask('CLIENT', 'INFO')).toMatch(/name=me .*resp=3 lib-name=test\(a\) lib-ver=\n\r\n$/)
+    expect(await client.ask('CLIENT', 'INFO')).toMatch(
+      /name=me .*resp=3 lib-name=test\(a\) lib-ver= io-thread=0\n\r\n$/,
+    )
     client.close()
   })
 })

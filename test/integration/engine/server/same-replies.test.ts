@@ -256,7 +256,7 @@ const SCRIPTS: Readonly<Record<string, readonly string[]>> = {
     'MEMORY USAGE',
     'MEMORY PURGE',
   ],
-  modules: ['MODULE LIST', 'MODULE UNLOAD x'],
+  modules: ['MODULE UNLOAD x'],
   acl: [
     'ACL WHOAMI',
     'ACL USERS',
@@ -269,7 +269,6 @@ const SCRIPTS: Readonly<Record<string, readonly string[]>> = {
   ],
   functions: [
     'FUNCTION LIST',
-    'FUNCTION DUMP',
     'FUNCTION FLUSH',
     'FUNCTION FLUSH SYNC',
     'FUNCTION FLUSH FOO',

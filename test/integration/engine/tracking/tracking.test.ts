@@ -70,13 +70,14 @@ describe.each(KINDS)('a client of %s that caches keys', (_kind, start) => {
     expect(await quiet.next()).toBe(invalidate('own'))
   })
 
-  it('tracks a script by the keys it was called with, when it reads', async () => {
+  it('tracks a script by the keys that it reads', async () => {
     const caller = await tracking()
     await caller.ask('EVAL', "redis.call('set', KEYS[1], 'x')", '2', 's1', 's2')
     await server.redis.set('s2', '1')
     await caller.ask('EVAL', "redis.call('get', KEYS[1])", '2', 's1', 's2')
     await server.redis.set('s2', '2')
-    expect(await caller.next()).toBe(invalidate('s2'))
+    await server.redis.set('s1', '2')
+    expect(await caller.next()).toBe(invalidate('s1'))
   })
 
   it('may leave the choice to each command', async () => {

@@ -1,37 +1,24 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { parseReply, type ReplyTree } from '../../engine/commands/differential/reply-tree.ts'
 import { startOurs } from '../../engine/replication/our-node.ts'
-import { hasRedisServer, startRedisServer, type TestServer } from '../../engine/replication/redis-server.ts'
+import {
+  hasRedisServer,
+  isOfVectorSets,
+  startRedisServer,
+  type TestServer,
+} from '../../engine/replication/redis-server.ts'
 import { freePorts } from '../../../tools/support/free-ports.ts'
 import { startNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { Wire } from '../../engine/differential/wire.ts'
 import { fieldsOf, requestsOf } from './requests.ts'
 
-/** Commands that Valkey 9.1 tells of as we do, and 7.0.15 has not. */
-const NEWEST = ['hsetex', 'hgetex', 'hgetdel', 'msetex', 'delifeq', 'script|show', 'cluster|flushslot', 'waitaof']
-/** Those that take more since: the arguments that DOCS tells of are not 7.0's. */
-const EXTENDED = new Set(['set', 'hscan', 'zscan', 'zrank', 'zrevrank', 'geosearch', 'geosearchstore'])
-/** Those of them that may have more arguments. */
-const LONGER = ['zrank', 'zrevrank']
-
-/** Commands of later versions, which 7.0.15 has not. */
-const LATER = new Set([
-  ...NEWEST,
-  'client|setinfo',
-  'client|no-touch',
-  'cluster|myshardid',
-  'cluster|slot-stats',
-  'hexpire',
-  'hpexpire',
-  'hexpireat',
-  'hpexpireat',
-  'httl',
-  'hpttl',
-  'hexpiretime',
-  'hpexpiretime',
-  'hpersist',
-])
+/** Commands that Valkey 9.1 tells of as we do, and Redis 8.0 has not. */
+const NEWEST = ['msetex', 'delifeq', 'script|show', 'cluster|flushslot']
+/** Those that take more here: the arguments that DOCS tells of are not Redis 8.0's. */
+const EXTENDED = new Set(['set', 'hsetex', 'zscan', 'geosearch', 'geosearchstore'])
+/** Commands that Redis 8.0 has not. */
+const LATER = new Set([...NEWEST, 'cluster|slot-stats'])
 const CATEGORIES = [
   'keyspace',
   'read',
@@ -114,7 +101,7 @@ describe.skipIf(!hasRedisServer)('COMMAND', () => {
   const names = (tree: ReplyTree): string[] =>
     tree.children
       .map(({ text }) => text)
-      .filter((name) => !LATER.has(name))
+      .filter((name) => !LATER.has(name) && !isOfVectorSets(name))
       .sort()
   /** The names of all commands and subcommands of redis-server. */
   const allNames = async (): Promise<string[]> => names((await both([['COMMAND', 'LIST']]))[1][0]!)
@@ -122,7 +109,7 @@ describe.skipIf(!hasRedisServer)('COMMAND', () => {
   for (const protocol of [2, 3] as const) {
     it(`INFO tells of every command what redis-server tells, over RESP${protocol}`, async () => {
       const [ours, real] = await both(
-        (await allNames()).filter((name) => !LONGER.includes(name)).map((name) => ['COMMAND', 'INFO', name]),
+        (await allNames()).map((name) => ['COMMAND', 'INFO', name]),
         protocol,
       )
       const told = (replies: readonly ReplyTree[]): string[] => replies.map((reply) => writtenInfo(reply.children[0]!))
@@ -144,7 +131,7 @@ describe.skipIf(!hasRedisServer)('COMMAND', () => {
       const node = await startNode('valkey-9', (await freePorts(1))[0]!, [])
       const wires = await Promise.all([servers[0]!.port, node.port].map((port) => Wire.open(port, 2)))
       const [ours, real] = await Promise.all(
-        wires.map((wire) => wire.exchange([...NEWEST, ...LONGER].map((name) => ['COMMAND', 'INFO', name]))),
+        wires.map((wire) => wire.exchange(NEWEST.map((name) => ['COMMAND', 'INFO', name]))),
       )
       for (const wire of wires) wire.close()
       await node.stop()
@@ -194,7 +181,10 @@ describe.skipIf(!hasRedisServer)('COMMAND', () => {
   it('GETKEYS and GETKEYSANDFLAGS find in requests of every command the keys that redis-server finds', async () => {
     const all = await allNames()
     const docs = (await both(all.map((name) => ['COMMAND', 'DOCS', name])))[1]
-    const requests = all.flatMap((name, at) => requestsOf(name, docs[at]!.children[1]!))
+    const requests = all
+      .flatMap((name, at) => requestsOf(name, docs[at]!.children[1]!))
+      // Redis 8.0 finds no key in this one, although it writes that key.
+      .filter((request) => request.join(' ') !== 'pfmerge destkey')
     expect(requests.length).toBeGreaterThan(800)
     const asked = requests.flatMap((request) => [
       ['COMMAND', 'GETKEYSANDFLAGS', ...request],

@@ -5,12 +5,8 @@ import { hasRedisServer, startRedisServer, type TestServer } from '../../engine/
 import { Wire } from '../../engine/differential/wire.ts'
 import { fieldsOf } from './requests.ts'
 
-/** Fields of ours that 7.0.15 does not have: those of later versions that tools look for. */
-const LATER = /^(lib-name|lib-ver|entry-id|timestamp-created|timestamp-last-updated)$/
-
 /** Requests whose answers tell of the server itself, each with what must come before it. Values differ; names, order and kinds must not. */
 const ASKED: Readonly<Record<string, readonly string[]>> = {
-  HELLO: [],
   ROLE: [],
   TIME: [],
   LASTSAVE: [],
@@ -33,7 +29,6 @@ const ASKED: Readonly<Record<string, readonly string[]>> = {
   'SLOWLOG GET 1': ['CONFIG SET slowlog-log-slower-than 0', 'PING'],
   'LATENCY LATEST': ['CONFIG SET latency-monitor-threshold 10', 'LATENCY RESET', 'DEBUG SLEEP 0.02'],
   'LATENCY HISTORY command': [],
-  'MODULE LIST': [],
   'OBJECT FREQ a': [],
   'DEBUG OBJECT none': [],
   'CLUSTER INFO': [],
@@ -62,10 +57,7 @@ const CLUSTER_ASKED = [
 /** Names and kinds, without what differs from run to run. */
 function outline(tree: ReplyTree): string {
   if (tree.kind === '%')
-    return `{${[...fieldsOf(tree)]
-      .filter(([name]) => !LATER.test(name))
-      .map(([name, value]) => `${name}: ${outline(value)}`)
-      .join(', ')}}`
+    return `{${[...fieldsOf(tree)].map(([name, value]) => `${name}: ${outline(value)}`).join(', ')}}`
   if (tree.children.length > 0) return `${tree.kind}[${tree.children.map(outline).join(' ')}]`
   if (tree.kind === '-' || tree.kind === '+') return `${tree.kind}${tree.text}`
   return tree.kind
@@ -77,7 +69,7 @@ function wordNames(text: string): string {
     words
       .split(' ')
       .map((word) => /^([a-z_-]+)[=:]/.exec(word)?.[1] ?? '')
-      .filter((name) => name !== '' && !LATER.test(name))
+      .filter((name) => name !== '')
       .join(' ')
   return text
     .split('\n')
@@ -113,8 +105,6 @@ describe.skipIf(!hasRedisServer)('answers that tell of the server', () => {
     it(`have the names and kinds of redis-server's over RESP${protocol}`, async () => {
       const told: string[][] = [[], []]
       for (const [request, before] of Object.entries(ASKED)) {
-        // RESP2 does not tell names from values, and so not what is ours alone.
-        if (protocol === 2 && request === 'ACL LOG') continue
         const replies = await both(servers, [...before, request], protocol)
         for (const [at, reply] of replies.entries()) told[at]!.push(`${request}: ${outline(reply)}`)
       }

@@ -24,7 +24,7 @@ function userWith(...rules: string[]): User {
 }
 
 const namesOf = (user: User): string[] => [...user.root.allowed].map((spec) => commands.fullName(spec)).sort()
-const described = (...rules: string[]): string => describeUser(userWith(...rules), commands)
+const described = (...rules: string[]): string => describeUser(userWith(...rules))
 
 describe('a rule that makes no sense', () => {
   it.each([
@@ -36,7 +36,8 @@ describe('a rule that makes no sense', () => {
     ['%X~a', 'Syntax error'],
     ['%RR~a', 'Syntax error'],
     ['%~a', 'Syntax error'],
-    ['%R', 'Syntax error'],
+    ['%', 'Syntax error'],
+    ['+select|0 +flushall', 'Syntax error'],
     ['~a b', 'Syntax error'],
     ['&a\0', 'Syntax error'],
     ['nonsense', 'Syntax error'],
@@ -57,13 +58,20 @@ describe('a rule that makes no sense', () => {
 
 describe('a user written down', () => {
   it('starts from nothing or from everything, whichever it came from', () => {
-    expect(described('on', 'nopass', '+@all', '~*', '&*')).toBe('on nopass ~* &* +@all')
-    expect(described('+get', '%R~a', '%W~a', '%R~b')).toBe('off ~a %R~b resetchannels -@all +get')
-    expect(described('+@all', '-client|kill')).toBe('off resetchannels +@all -client|kill')
-    expect(described('+@all', '-config', '+config|get')).toBe('off resetchannels +@all -config +config|get')
-    expect(described('+select|0', '+select|1', '(+get ~x)')).toBe(
-      'off resetchannels -@all +select|0 +select|1 (~x resetchannels -@all +get)',
+    expect(described('on', 'nopass', '+@all', '~*', '&*')).toBe('on nopass sanitize-payload ~* &* +@all')
+    expect(described('+get', '%R~a', '%W~a', '%R~b')).toBe('off sanitize-payload ~a %R~b resetchannels -@all +get')
+    expect(described('+@all', '-client|kill')).toBe('off sanitize-payload resetchannels +@all -client|kill')
+    expect(described('+@all', '-config', '+config|get')).toBe(
+      'off sanitize-payload resetchannels +@all -config +config|get',
     )
+    expect(described('+select|0', '+select|1', '(+get ~x)')).toBe(
+      'off sanitize-payload resetchannels -@all +select|0 +select|1 (~x resetchannels -@all +get)',
+    )
+  })
+
+  it('has its rules about commands as they were given, but for those that later ones replace', () => {
+    expect(described('+@set', '+@hash', '-@GEO')).toMatch(/ -@all \+@set \+@hash -@geo$/)
+    expect(described('+config|get', '+get', '-get', '+getset', '-config')).toMatch(/ -@all -get \+getset -config$/)
   })
 
   it('is forgotten by reset', () => {
@@ -154,9 +162,9 @@ describe('an ACL file', () => {
 
   it('gives all its users', () => {
     const file = read('\nuser alice on nopass +@all (~a +get)\r\n  user bob off\n')
-    expect(file.ok && file.users.map((user) => `${user.name} ${describeUser(user, commands)}`)).toEqual([
-      'alice on nopass resetchannels +@all (~a resetchannels -@all +get)',
-      'bob off resetchannels -@all',
+    expect(file.ok && file.users.map((user) => `${user.name} ${describeUser(user)}`)).toEqual([
+      'alice on nopass sanitize-payload resetchannels +@all (~a resetchannels -@all +get)',
+      'bob off sanitize-payload resetchannels -@all',
     ])
   })
 

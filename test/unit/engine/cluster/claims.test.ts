@@ -193,6 +193,7 @@ describe('a spare replica', () => {
     expect(lone.quietly(1)).toEqual([
       'save',
       ...[1, 2, 3, 5, 6].map((node) => `pong to #${node}`),
+      'unsubscribe-slots 0,1',
       'replicate-from #2 10.0.0.2 7002',
       'warning: Migrating to orphaned master #2',
       'slot-map-changed',

@@ -44,8 +44,13 @@ describe('a silent peer', () => {
     expect(timeline(lone, 1100)).toEqual([
       '600 close outbound',
       '700 dial 10.0.0.2:17002',
+      '1100 save',
+      '1100 fail to #2',
       '1100 debug: *** NODE #2 possibly failing',
       '1100 possibly-failing #2',
+      // It is the only primary with slots, so it needs nobody's report.
+      '1100 notice: Marking node #2 as failing (quorum reached).',
+      '1100 failed #2 #1',
     ])
   })
 

@@ -35,7 +35,7 @@ describe('commands of Redis 8 and Valkey 9 are sent to replicas', () => {
     ['hgetex h persist fields 2 a c', ['HPERSIST h FIELDS 1 c']],
     ['hgetex h exat 1 fields 2 a nobody', ['HDEL h a']],
     ['hgetex h fields 1 a', []],
-    ['hgetdel h fields 3 a a nobody', ['HDEL h a']],
+    ['hgetdel h fields 3 a a nobody', ['HDEL h a a nobody']],
     ['hincrbyfloat h c 1.5', ['HSET h c 4.5', `HPEXPIREAT h ${NOW_MS + 1000} FIELDS 1 c`]],
   ])('%s', (line, sent) => {
     run('set s old')

@@ -167,7 +167,7 @@ describe('fields of hashes that run out', () => {
       db.expireSome(1)
       left.push(sizes())
     }
-    expect(left).toEqual([1499, 500, 0])
+    expect(left).toEqual([1499, 499, 0])
   })
 
   it('are looked for once a round, in each hash that may have some', () => {

@@ -16,7 +16,7 @@ describe('KeyTable', () => {
         const model = new Map<string, string>()
         for (const { isDeleted, key, value } of changes) {
           if (isDeleted) expect([table.delete(key), table.get(key)]).toEqual([model.get(key), undefined])
-          else expect(table.put(key, value)).toBe(!model.has(key))
+          else expect(table.put(key, value)).toBe(model.get(key))
           if (isDeleted) model.delete(key)
           else model.set(key, value)
           expect(table.get(key)).toBe(model.get(key))

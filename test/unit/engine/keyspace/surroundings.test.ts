@@ -34,6 +34,9 @@ describe('the thresholds of compact encodings', () => {
       ['zset-max-listpack-value', '5'],
       ['stream-node-max-bytes', '6kb'],
       ['stream-node-max-entries', '7'],
+      ['list-max-listpack-size', '8'],
+      ['set-max-listpack-entries', '9'],
+      ['set-max-listpack-value', '10'],
     ])
     const expected = {
       hashEntries: 1,
@@ -43,6 +46,9 @@ describe('the thresholds of compact encodings', () => {
       sortedSetValueBytes: 5,
       streamNodeBytes: 6144,
       streamNodeEntries: 7,
+      listSize: 8,
+      setEntries: 9,
+      setValueBytes: 10,
     }
     expect(databases.map(({ encodingLimits }) => encodingLimits)).toEqual([expected, expected])
   })

@@ -169,7 +169,7 @@ describe('encodings', () => {
     set.add('9999')
     expect(set.encoding()).toBe('hashtable')
     for (const text of ['01', '+1', '1.0', ' 1', '-0', '', '9223372036854775808', 'a'])
-      expect(new SetValue([text]).encoding(), text).toBe('hashtable')
+      expect(new SetValue([text]).encoding(), text).toBe('listpack')
     for (const text of ['0', '-1', '9223372036854775807', '-9223372036854775808'])
       expect(new SetValue([text]).encoding(), text).toBe('intset')
   })

@@ -297,17 +297,22 @@ describe('loading an RDB file', () => {
     expect(node.libraries).toEqual(['old', 'append', 'new'])
   })
 
-  it('tells of keys it had to leave out', () => {
+  it('tells of empty keys, which it leaves out', () => {
     const node = new KeptDataset()
-    const moduleValue = '\x07\x01m\x81\x01\x02\x03\x04\x05\x06\x07\x08\x02\x05\x00'
-    node.disk.write('dump.rdb', `REDIS0010\xfe\x00${moduleValue}\x01\x05empty\x00\x00\x01a\x011\xff${'\x00'.repeat(8)}`)
+    node.disk.write('dump.rdb', `REDIS0010\xfe\x00\x01\x05empty\x00\x00\x01a\x011\xff${'\x00'.repeat(8)}`)
     node.rdb.load()
     expect(node.content).toEqual({ '0/a': '1' })
     expect(node.lines).toEqual([
       'notice: Loading the RDB file: skipping empty key: empty',
       'notice: Done loading RDB, keys loaded: 1, keys expired: 0, empty keys skipped: 1.',
-      expect.stringMatching(/^warning: Key 'm' was not loaded: ./),
     ])
+  })
+
+  it('refuses a file with a key that it cannot hold, because the next save would lose that key', () => {
+    const node = new KeptDataset()
+    const moduleValue = '\x07\x01m\x81\x01\x02\x03\x04\x05\x06\x07\x08\x02\x05\x00'
+    node.disk.write('dump.rdb', `REDIS0010\xfe\x00${moduleValue}\x00\x01a\x011\xff${'\x00'.repeat(8)}`)
+    expect(() => node.rdb.load()).toThrow("the first: 'm' (a value of the module type AQIDBAUGB is not supported)")
   })
 
   it('is nothing where there is no file', () => {

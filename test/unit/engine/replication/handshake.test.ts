@@ -12,7 +12,7 @@ const FACTS: HandshakeFacts = {
 }
 const ID = 'ab'.repeat(20)
 const CAPABILITIES = [
-  ['REPLCONF', 'capa', 'eof', 'capa', 'psync2'],
+  ['REPLCONF', 'capa', 'eof', 'capa', 'psync2', 'capa', 'slotscope-field-expiries'],
   ['REPLCONF', 'version', '9.1.0'],
 ]
 const waiting = { kind: 'waiting' }

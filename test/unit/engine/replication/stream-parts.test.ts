@@ -145,9 +145,11 @@ describe('a place in the stream', () => {
     history.startAfresh()
     expect([history.includes(ID, 1n), history.previousIdEnds]).toEqual([false, -1n])
     const before = history.id
+    history.branchOff()
+    expect([history.previousId, history.previousIdEnds]).toEqual([before, 121n])
     history.flaw = 'it lacks something'
     history.branchOff()
-    expect([history.flaw, history.previousId, history.previousIdEnds]).toEqual([undefined, before, 121n])
+    expect([history.flaw, history.previousIdEnds]).toEqual([undefined, -1n])
   })
 })
 

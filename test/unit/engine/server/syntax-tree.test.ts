@@ -2,9 +2,13 @@ import { describe, expect, it } from 'vitest'
 import { allCommands } from '../../../../src-main/engine/commands/all-commands.ts'
 import {
   type ArgumentNode,
-  parseSyntax,
+  parseSyntax as parseWithWords,
   shownSyntax,
 } from '../../../../src-main/engine/commands/server/helpers/syntax-tree.ts'
+
+/** The words as they are shown are compared with the real server's COMMAND DOCS. */
+const parseSyntax = (line: string): ArgumentNode[] =>
+  JSON.parse(JSON.stringify(parseWithWords(line), (name, value) => (name === 'word' ? undefined : value)))
 
 describe('a syntax line read as a tree', () => {
   it('tells keys, values, choices and tokens apart', () => {

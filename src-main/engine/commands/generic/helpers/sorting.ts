@@ -1,11 +1,10 @@
-import { asciiTrimStart } from '../../../../shared/ascii.ts'
 import type { Bytes } from '../../../../shared/bytes.ts'
 import { ListValue } from '../../../keyspace/types/list-value.ts'
 import { SetValue } from '../../../keyspace/types/set-value.ts'
 import { SortedSetValue } from '../../../keyspace/types/sorted-set-value.ts'
 import type { Value } from '../../../keyspace/value.ts'
 import { ReplyError } from '../../../reply-error.ts'
-import { floatFromText } from '../../arguments/float.ts'
+import { looseFloat } from '../../arguments/float.ts'
 import type { CommandContext } from '../../context.ts'
 import { wrongType } from '../../reply-errors.ts'
 import { lookUpByPattern } from './sort-lookup.ts'
@@ -32,7 +31,13 @@ export function sortKey(ctx: CommandContext, args: readonly Bytes[], readOnly: b
   }
   if (result.length === 0) ctx.db.deleteAndNotify(options.store)
   else {
-    ctx.db.set(options.store, new ListValue(result.map((element) => element ?? '')))
+    ctx.db.set(
+      options.store,
+      new ListValue(
+        result.map((element) => element ?? ''),
+        ctx.db.encodingLimits,
+      ),
+    )
     ctx.db.notify('list', 'sortstore', options.store)
   }
   ctx.reply.integer(result.length)
@@ -89,8 +94,7 @@ function byNumber(ctx: CommandContext, elements: readonly Bytes[], { by }: SortO
 
 /** A missing or empty weight counts as 0, and a zero byte ends the number, as with C's strtod. */
 function numericWeight(text: Bytes | undefined): number {
-  const trimmed = asciiTrimStart(text?.split('\0', 1)[0] ?? '')
-  const weight = trimmed === '' ? 0 : floatFromText(trimmed)
+  const weight = looseFloat(text?.split('\0', 1)[0] ?? '')
   if (weight === undefined) throw new ReplyError("ERR One or more scores can't be converted into double")
   return weight
 }

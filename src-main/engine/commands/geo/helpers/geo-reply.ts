@@ -1,17 +1,12 @@
 import type { Point } from '../../../keyspace/geo/cells.ts'
 import type { ReplyWriter } from '../../../../resp/reply-writer.ts'
-import { humanDouble } from '../../arguments/fixed-point.ts'
 
 const DECIMALS_SCALE = 10000
 
-/** Replies with longitude and latitude, with up to 17 decimals (addReplyHumanLongDouble). */
 export function replyPoint(reply: ReplyWriter, { longitude, latitude }: Point): void {
   reply.array(2)
-  for (const coordinate of [longitude, latitude]) {
-    const text = humanDouble(coordinate)
-    if (reply.protocol === 3) reply.raw(`,${text}\r\n`)
-    else reply.bulk(text)
-  }
+  reply.double(longitude)
+  reply.double(latitude)
 }
 
 /** Replies with a distance with four decimals. A tie is rounded to the even digit (fixedpoint_d2string). */

@@ -1,3 +1,4 @@
+import { formatDouble } from '../../../../resp/double.ts'
 import type { Bytes } from '../../../../shared/bytes.ts'
 import type { Cell, Point } from '../../../keyspace/geo/cells.ts'
 import { pointOf, scoresIn } from '../../../keyspace/geo/geo-score.ts'
@@ -72,13 +73,18 @@ function sortFound(found: Found[], order: SearchOrder): void {
 function store(
   ctx: CommandContext,
   found: readonly Found[],
-  { storeDist, metersAUnit }: SearchRequest,
+  { storeDist, metersAUnit, extent }: SearchRequest,
   key: Bytes,
   event: string,
 ): number {
   const entries = found.map(
     ({ member, score, distance }) => [member, storeDist ? distance / metersAUnit : score] as const,
   )
+  // Only Valkey 9 knows BYPOLYGON, so replicas get the result.
+  if (extent?.kind === 'polygon') {
+    const pairs = entries.flatMap(([member, score]) => [formatDouble(score), member])
+    ctx.propagateAs = [['DEL', key], ...(pairs.length > 0 ? [['ZADD', key, ...pairs]] : [])]
+  }
   return storeSortedSet(ctx.db, key, new SortedSetValue(entries, ctx.db.encodingLimits), event)
 }
 

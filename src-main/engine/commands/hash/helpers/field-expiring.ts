@@ -1,12 +1,9 @@
 import type { Bytes } from '../../../../shared/bytes.ts'
-import { type HashValue, LATEST_FIELD_EXPIRY_MS } from '../../../keyspace/types/hash-value.ts'
-import { ReplyError } from '../../../reply-error.ts'
+import type { HashValue } from '../../../keyspace/types/hash-value.ts'
 import type { ExpiryUnit } from '../../arguments/expiry-time.ts'
-import { readInteger } from '../../arguments/integer.ts'
 import { isKeyword } from '../../arguments/keyword.ts'
 import type { CommandContext } from '../../context.ts'
-import { invalidExpire } from '../../reply-errors.ts'
-import { readFields } from './field-arguments.ts'
+import { readFieldDeadlineMs, readFields } from './field-arguments.ts'
 import { existingHash, hashShrunk, hashToChange } from './hash-key.ts'
 
 /**
@@ -19,21 +16,22 @@ type Condition = 'nx' | 'xx' | 'gt' | 'lt'
 const CONDITIONS: readonly Condition[] = ['nx', 'xx', 'gt', 'lt']
 
 /**
- * Runs HEXPIRE, HPEXPIRE, HEXPIREAT or HPEXPIREAT; `unit` says how to read the number (hexpireGenericCommand of
- * Redis 7.4). Replicas get the expiry as a Unix time, or an HDEL if it is in the past.
+ * Runs HEXPIRE, HPEXPIRE, HEXPIREAT or HPEXPIREAT; `unit` says how to read the number (hexpireGenericCommand).
+ * Replicas get the expiry as a Unix time, or an HDEL if it is in the past.
  */
 export function expireFields(ctx: CommandContext, args: readonly Bytes[], unit: ExpiryUnit, commandName: string): void {
   const key = args[1]!
   const hash = hashToChange(ctx.db, key)
-  const atMs = readDeadline(ctx, args[2]!, unit, commandName)
+  const atMs = readFieldDeadlineMs(ctx, args[2]!, unit, commandName)
   const condition = CONDITIONS.find((word) => isKeyword(args[3], word))
-  const fields = readFields(args, condition === undefined ? 3 : 4)
+  const fields = readFields(args, condition === undefined ? 3 : 4, 'ERR Parameter `numFields` should be greater than 0')
   ctx.reply.array(fields.length)
   if (hash === undefined) {
     for (let left = fields.length; left > 0; left--) ctx.reply.integer(OUTCOME.missing)
     return
   }
   ctx.db.beforeChange(key)
+  hash.expectExpiries()
   const outcomes = fields.map((field) => expireField(ctx, hash, field, atMs, condition))
   for (const outcome of outcomes) ctx.reply.integer(outcome)
   finish(ctx, key, hash, atMs, (wanted) => fields.filter((_, index) => outcomes[index] === wanted))
@@ -88,23 +86,10 @@ function finish(
     ctx.propagateAs.push(['HPEXPIREAT', key, String(atMs), 'FIELDS', String(set.length), ...set])
   }
   if (removed.length > 0) {
+    ctx.node.stats.expiredFields += removed.length
     hashShrunk(ctx.db, key, hash, 'hdel')
     ctx.propagateAs.push(['HDEL', key, ...removed])
   }
-}
-
-/** Reads the expiry. A replica limits it to the latest time known here instead of refusing it, because a Valkey primary may send later ones. */
-function readDeadline(
-  { nowMs, db }: CommandContext,
-  text: Bytes,
-  { seconds, absolute }: ExpiryUnit,
-  commandName: string,
-): number {
-  const value = readInteger(text)
-  if (value < 0) throw new ReplyError('ERR invalid expire time, must be >= 0')
-  const atMs = value * (seconds ? 1000 : 1) + (absolute ? 0 : nowMs)
-  if (atMs > LATEST_FIELD_EXPIRY_MS && !db.isReplica) throw invalidExpire(commandName)
-  return Math.min(atMs, LATEST_FIELD_EXPIRY_MS)
 }
 
 /** Runs HTTL and its variants. Replies for each field with `shown` of its expiry, with -1 if it has none, or with -2 if the field doesn't exist. */

@@ -16,12 +16,10 @@ export interface BlockingMove {
 
 /** Runs BLMOVE or BRPOPLPUSH (blmoveGenericCommand). A target of another type gives an error, even if the client has been waiting. */
 export function moveOrWait(ctx: CommandContext, move: BlockingMove): void {
-  const serve = (): void => {
+  if (existingList(ctx.db, move.from) !== undefined) {
     moveElement(ctx, move.from, move.to, move.fromEnd, move.toEnd)
     ctx.propagateAs = [move.propagateAs]
-  }
-  if (existingList(ctx.db, move.from) !== undefined) serve()
-  else if (mayBlock(ctx.client))
-    ctx.node.blockedClients.block(ctx.client, { type: 'list', keys: [move.from], timeoutMs: move.timeoutMs, serve })
+  } else if (mayBlock(ctx.client))
+    ctx.node.blockedClients.block(ctx.client, { type: 'list', keys: [move.from], timeoutMs: move.timeoutMs })
   else ctx.reply.nil()
 }

@@ -6,7 +6,7 @@ import { existingList, popFrom, type ListEnd } from './list-key.ts'
 
 /** Runs BLPOP or BRPOP. The last argument is the timeout (blockingPopGenericCommand). */
 export function blockingPop(ctx: CommandContext, args: readonly Bytes[], end: ListEnd): void {
-  const timeoutMs = readBlockingTimeoutMs(args.at(-1)!)
+  const timeoutMs = readBlockingTimeoutMs(args.at(-1)!, ctx.nowMs)
   popOrWait(ctx, args.slice(1, -1), timeoutMs, (key) => popOne(ctx, key, end))
 }
 
@@ -19,8 +19,7 @@ export function popOrWait(
 ): void {
   const key = keys.find((candidate) => existingList(ctx.db, candidate) !== undefined)
   if (key !== undefined) popKey(key)
-  else if (mayBlock(ctx.client))
-    ctx.node.blockedClients.block(ctx.client, { type: 'list', keys, timeoutMs, serve: popKey })
+  else if (mayBlock(ctx.client)) ctx.node.blockedClients.block(ctx.client, { type: 'list', keys, timeoutMs })
   else ctx.reply.nilArray()
 }
 

@@ -22,8 +22,9 @@ export function pushTo(
   elements: readonly Bytes[],
   end: ListEnd,
 ): ListValue {
-  const list = existing ?? new ListValue()
+  const list = existing ?? new ListValue([], db.encodingLimits)
   if (existing !== undefined) db.beforeChange(key)
+  list.expect(elements)
   for (const element of elements) {
     if (end === 'head') list.pushHead(element)
     else list.pushTail(element)
@@ -50,6 +51,7 @@ export function popOne(list: ListValue, end: ListEnd): Bytes {
 
 /** Call after removing elements from a list. Deletes the key if the list is empty. `event` is the name for keyspace notifications. */
 export function listShrunk(db: Keyspace, key: Bytes, list: ListValue, event: string): void {
+  list.shrunk()
   if (list.length > 0) db.touched(key)
   db.notify('list', event, key)
   if (list.length === 0) db.deleteAndNotify(key)

@@ -2,6 +2,7 @@ import { asciiLower } from '../../../../shared/ascii.ts'
 import type { Bytes } from '../../../../shared/bytes.ts'
 import type { Value } from '../../../keyspace/value.ts'
 import { addInt64 } from '../../../keyspace/wide-integer.ts'
+import { portableRestore } from '../../../replication/portable-restore.ts'
 import { decodeDumpPayload, isIntactDumpPayload } from '../../../replication/rdb/dump-payload.ts'
 import { integrityFailure } from '../../../replication/rdb/integrity-words.ts'
 import { RdbFormatError } from '../../../replication/rdb/rdb-format-error.ts'
@@ -35,8 +36,8 @@ export function restore(ctx: CommandContext, args: readonly Bytes[]): void {
   db.set(key, value)
   if (expiresAtMs !== undefined) db.setExpiry(key, expiresAtMs)
   db.uses.setPast(key, options)
-  if (expiresAtMs !== undefined && !options.absoluteExpiry)
-    ctx.propagateAs = [[...args.with(2, String(expiresAtMs)), 'ABSTTL']]
+  const isRelative = expiresAtMs !== undefined && !options.absoluteExpiry
+  ctx.propagateAs = portableRestore(isRelative ? [...args.with(2, String(expiresAtMs)), 'ABSTTL'] : args, value)
   db.notify('generic', 'restore', key)
   reply.ok()
 }
@@ -76,9 +77,13 @@ function readFrequency(text: Bytes): number {
   return frequency
 }
 
-function readPayload(bytes: Bytes, { db, node }: CommandContext): Value {
+const NO_CHECKSUM = '\0'.repeat(8)
+
+function readPayload(bytes: Bytes, { client, db, node }: CommandContext): Value {
   const payload = Buffer.from(bytes, 'latin1')
-  if (!isIntactDumpPayload(payload, { trustsChecksum: node.debugSwitches.skipsChecksums }))
+  // In an atomic slot migration, Redis leaves the checksum out.
+  const trustsChecksum = node.debugSwitches.skipsChecksums || (client.isPrimaryStream && bytes.endsWith(NO_CHECKSUM))
+  if (!isIntactDumpPayload(payload, { trustsChecksum }))
     throw new ReplyError('ERR DUMP payload version or checksum are wrong')
   try {
     return decodeDumpPayload(payload, db.encodingLimits)

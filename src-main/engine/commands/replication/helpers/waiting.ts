@@ -1,23 +1,29 @@
-import type { Bytes } from '../../../../shared/bytes.ts'
-import { ROLE_CHANGED } from '../../../blocking/blocked-clients.ts'
-import { integerFromText } from '../../../keyspace/integer-text.ts'
-import { ReplyError } from '../../../reply-error.ts'
+import type { Cancel } from '../../../ports/clock.ts'
 import type { CommandContext } from '../../context.ts'
 
-/** Reads the timeout of WAIT or WAITAOF in milliseconds; 0 means no limit. @throws ReplyError (getTimeoutFromObjectOrReply) */
-export function readWaitMs(text: Bytes): number {
-  const timeoutMs = integerFromText(text)
-  if (timeoutMs === undefined) throw new ReplyError('ERR timeout is not an integer or out of range')
-  if (timeoutMs < 0) throw new ReplyError('ERR timeout is negative')
-  // Longer than a timer can run, which is 25 days. That counts as no limit.
-  return timeoutMs > 0x7fffffff ? 0 : Number(timeoutMs)
+/** What WAIT or WAITAOF waits for. */
+interface Confirmation {
+  readonly command: 'wait' | 'waitaof'
+  /** 0 means no limit. */
+  readonly timeoutMs: number
+  readonly isEnough: () => boolean
+  /** Writes the counts as they are now. The reply is the same on success and on a timeout. */
+  readonly answer: () => void
+  /** Calls `check` whenever the counts may have changed. */
+  readonly watch: (check: () => void) => readonly Cancel[]
 }
 
-/**
- * Ends the wait of a client because this node has become a replica. Like any other blocked client, it gets an error and is disconnected
- * (disconnectAllBlockedClients).
- */
-export function sendAway(client: CommandContext['client'], reply: CommandContext['reply']): void {
-  reply.error(ROLE_CHANGED)
-  client.closeAfterReply = true
+/** Answers now if possible, and else blocks the client (blockForReplication, blockForAofFsync). */
+export function awaitConfirmation({ client, node }: CommandContext, wanted: Confirmation): void {
+  // In a transaction or script nothing waits, because all replies are sent together.
+  if (wanted.isEnough() || client.lastCommand !== wanted.command) return wanted.answer()
+  const cancels = wanted.watch(() => {
+    if (wanted.isEnough()) client.unblock?.('timeout')
+  })
+  node.blockedClients.block(client, {
+    keys: [],
+    timeoutMs: wanted.timeoutMs,
+    answerTimeout: wanted.answer,
+    onEnd: () => cancels.forEach((cancel) => cancel()),
+  })
 }

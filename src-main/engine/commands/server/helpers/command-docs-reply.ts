@@ -93,11 +93,15 @@ function writeArgument(ctx: CommandContext, node: ArgumentNode, keys: KeyCounter
       ['deprecated_since', node.deprecatedSince],
     ] as const
   ).filter(([, text]) => text !== undefined)
-  reply.map(2 + texts.length + [keySpecIndex >= 0, flags.length > 0, children !== undefined].filter(Boolean).length)
+  reply.map(3 + texts.length + [keySpecIndex >= 0, flags.length > 0].filter(Boolean).length)
   reply.bulk('name')
   reply.bulk(node.name)
   reply.bulk('type')
   reply.bulk(node.type)
+  if (children === undefined) {
+    reply.bulk('display_text')
+    reply.bulk(node.word ?? node.name)
+  }
   if (keySpecIndex >= 0) {
     reply.bulk('key_spec_index')
     reply.integer(keySpecIndex)

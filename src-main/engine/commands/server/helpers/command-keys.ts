@@ -25,7 +25,8 @@ export function findKeys(
 
 function lookUp(ctx: CommandContext, request: readonly Bytes[]): AnyCommand {
   const top = findCommand(ctx, request[0]!)
-  const spec = top?.subcommands === undefined ? top : ctx.node.commands.subcommand(top, request[1] ?? '')
+  const spec =
+    top?.subcommands === undefined || request.length === 1 ? top : ctx.node.commands.subcommand(top, request[1]!)
   if (spec === undefined) throw new ReplyError('ERR Invalid command specified')
   return spec
 }

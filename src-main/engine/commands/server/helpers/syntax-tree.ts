@@ -4,6 +4,8 @@ import { anyOf } from '../../../../shared/text-patterns.ts'
 /** One argument of a command, as COMMAND DOCS describes it. */
 export interface ArgumentNode {
   readonly name: string
+  /** The word that stands for a value in the syntax line. It is the name, unless a note gives another. */
+  readonly word?: string
   readonly type: ArgumentType
   readonly token?: string
   /** The index of its key spec, if not the next one in order. */
@@ -22,8 +24,8 @@ type ArgumentType = (typeof TYPES)[number]
 
 /** Argument names that imply the type integer, and below, double. For exceptions, the syntax line names the type. */
 const INTEGERS = anyOf(
-  /^(bits?|client-id|cluster_bus_port|config-epoch|count|cursor|db|decrement|destination-db|end)$/,
-  /^(entries_(added|read)|frequency|increment|index[12]?|len|limit|milliseconds|ms|num.*|offset|port|protover)$/,
+  /^(bits?|client-id|cluster-bus-port|config-epoch|count|cursor|db|decrement|destination-db|end)$/,
+  /^(entries-(added|read)|frequency|increment|index[12]?|len|limit|milliseconds|ms|num.*|offset|port|protover)$/,
   /^(rank|seconds|(start-|end-)?slot|start|stop|ttl|version|weight)$/,
 )
 const DOUBLES = /^(score|min|max|timeout|longitude|latitude|radius|width|height)$/
@@ -82,7 +84,7 @@ class SyntaxReader {
     if (word === '<') return this.noted(this.readGroup('>'))
     if (word === '[') return this.readOptional()
     if (isToken(word)) return this.readToken(word.replaceAll('"', ''))
-    return this.noted({ name: word, type: typeOf(word) })
+    return this.noted({ name: word, word, type: typeOf(word) })
   }
 
   private readOptional(): ArgumentNode | Repetition {

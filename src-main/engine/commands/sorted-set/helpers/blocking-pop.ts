@@ -7,7 +7,7 @@ import { existingSortedSet } from './sorted-set-key.ts'
 
 /** Runs BZPOPMIN or BZPOPMAX. The last argument is the timeout (blockingGenericZpopCommand). */
 export function blockingPopEntry(ctx: CommandContext, args: readonly Bytes[], end: ScoreEnd): void {
-  const timeoutMs = readBlockingTimeoutMs(args.at(-1)!)
+  const timeoutMs = readBlockingTimeoutMs(args.at(-1)!, ctx.nowMs)
   popOrWait(ctx, args.slice(1, -1), timeoutMs, (key) => popOne(ctx, key, end))
 }
 
@@ -20,8 +20,7 @@ export function popOrWait(
 ): void {
   const key = keys.find((candidate) => existingSortedSet(ctx.db, candidate) !== undefined)
   if (key !== undefined) popKey(key)
-  else if (mayBlock(ctx.client))
-    ctx.node.blockedClients.block(ctx.client, { type: 'sorted-set', keys, timeoutMs, serve: popKey })
+  else if (mayBlock(ctx.client)) ctx.node.blockedClients.block(ctx.client, { type: 'sorted-set', keys, timeoutMs })
   else ctx.reply.nilArray()
 }
 

@@ -15,8 +15,8 @@ export class Claim {
   private readonly key: Bytes
   private readonly stream: StreamValue
   private readonly group: ConsumerGroup
-  private readonly consumerName: Bytes
-  private consumer: Consumer | undefined
+  /** The claiming consumer. It is created even if it gets no entry. */
+  readonly consumer: Consumer
   readonly propagated: (readonly Bytes[])[] = []
 
   constructor(
@@ -27,20 +27,14 @@ export class Claim {
     this.key = target.key
     this.stream = target.stream
     this.group = target.group
-    this.consumerName = target.consumerName
+    const { key, group, consumerName } = target
+    this.consumer = consumerSeen(ctx, group, consumerName) ?? createConsumer(ctx, key, group, consumerName)
   }
 
   /** Removes a pending entry that no longer exists in the stream. Replicas get the claim, and then notice it themselves. */
   drop(entry: PendingEntry, id = idText(entry.id)): void {
     this.tell(entry, id)
     this.group.acknowledge(entry.id)
-  }
-
-  /** The claiming consumer. Created when it gets its first entry. */
-  claimant(): Consumer {
-    const { ctx, group, consumerName } = this
-    return (this.consumer ??=
-      consumerSeen(ctx, group, consumerName) ?? createConsumer(ctx, this.key, group, consumerName))
   }
 
   /** Moves a pending entry to the claiming consumer. Without a `deliveryCount`, the count rises by one, unless only ids are requested. */
@@ -50,7 +44,8 @@ export class Claim {
     reply: ReplyWriter,
     id = idText(entry.id),
   ): void {
-    this.group.assign(entry, this.claimant())
+    this.group.assign(entry, this.consumer)
+    this.consumer.activeAtMs = this.ctx.nowMs
     entry.deliveredAtMs = how.deliveredAtMs
     if (how.deliveryCount !== undefined) entry.deliveryCount = how.deliveryCount
     else if (!how.isIdOnly) entry.deliveryCount = addUint64(entry.deliveryCount, 1)

@@ -37,7 +37,7 @@ export function deliverNew(ctx: CommandContext, reader: Reader, start: StreamId,
       return said() !== count
     })
   })
-  if (isNoAck && hasMoved) propagated.push(groupPositionAsReplicated(key, group))
+  if (hasMoved) propagated.push(groupPositionAsReplicated(key, group))
 }
 
 /**

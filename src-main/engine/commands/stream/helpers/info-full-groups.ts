@@ -31,13 +31,15 @@ export function replyFullGroups(ctx: CommandContext, stream: StreamValue, count:
   }
 }
 
-function replyConsumer(ctx: CommandContext, { name, seenAtMs, pending }: Consumer, count: number): void {
+function replyConsumer(ctx: CommandContext, { name, seenAtMs, activeAtMs, pending }: Consumer, count: number): void {
   const { reply } = ctx
-  reply.map(4)
+  reply.map(5)
   reply.bulk('name')
   reply.bulk(name)
   reply.bulk('seen-time')
   reply.integer(seenAtMs)
+  reply.bulk('active-time')
+  reply.integer(activeAtMs)
   reply.bulk('pel-count')
   reply.integer(pending.size)
   reply.bulk('pending')

@@ -1,7 +1,14 @@
 import { mayBlock } from '../../../blocking/may-block.ts'
 import type { Bytes } from '../../../../shared/bytes.ts'
-import type { Consumer, ConsumerGroup } from '../../../keyspace/types/stream/consumer-group.ts'
-import { compareIds, GREATEST_ID, idAfter, MIN_ID, type StreamId } from '../../../keyspace/types/stream/stream-id.ts'
+import {
+  compareIds,
+  GREATEST_ID,
+  idAfter,
+  idBefore,
+  idText,
+  MIN_ID,
+  type StreamId,
+} from '../../../keyspace/types/stream/stream-id.ts'
 import type { StreamValue } from '../../../keyspace/types/stream-value.ts'
 import { ReplyError } from '../../../reply-error.ts'
 import type { CommandContext } from '../../context.ts'
@@ -12,19 +19,17 @@ import { type ReadOptions, readReadOptions } from './read-options.ts'
 import { replyRange } from './replying.ts'
 import { existingStream } from './stream-key.ts'
 
-/** The most entries sent to a client that has waited without a COUNT, because its id may be far back (XREAD_BLOCKED_DEFAULT_COUNT). */
-const BLOCKED_COUNT = 1000
-
 /** Stands for `>`: entries that no consumer of the group has received yet. */
 const NEW_ENTRIES = GREATEST_ID
 
 /** Runs XREAD or XREADGROUP: replies with the streams that have entries, or waits until one gets some (xreadCommand). */
 export function readStreams(ctx: CommandContext, args: readonly Bytes[], isGroup: boolean): void {
-  const options = readReadOptions(args, isGroup, ctx.client.isScript)
+  const options = readReadOptions(args, isGroup, ctx.nowMs)
   const positions = options.keys.map((key, index) => readPosition(ctx, options, key, options.positions[index]!))
   ctx.propagateAs = []
+  if (options.group !== undefined) for (const key of options.keys) noteReader(ctx, options.group, key)
   if (serveAll(ctx, options, positions)) return
-  if (options.blockMs !== undefined && mayBlock(ctx.client)) waitForEntries(ctx, options, positions, options.blockMs)
+  if (options.blockMs !== undefined && mayBlock(ctx.client)) waitForEntries(ctx, args, options, positions)
   else ctx.reply.nilArray()
 }
 
@@ -36,13 +41,12 @@ function readPosition(ctx: CommandContext, { group }: ReadOptions, key: Bytes, t
       `NOGROUP No such key '${key}' or consumer group '${group.name}' in XREADGROUP with GROUP option`,
     )
   }
-  if (text === '$') {
-    if (group !== undefined)
-      throw new ReplyError(
-        'ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return an empty result set.',
-      )
-    return stream?.lastId ?? MIN_ID
-  }
+  if (group !== undefined && (text === '$' || text === '+'))
+    throw new ReplyError(
+      `ERR The ${text} ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The ${text} ID would just return an empty result set.`,
+    )
+  if (text === '$') return stream?.lastId ?? MIN_ID
+  if (text === '+') return stream === undefined || stream.length === 0 ? MIN_ID : idBefore(stream.lastEntryId())!
   if (text !== '>') return readId(text)
   if (group === undefined)
     throw new ReplyError(
@@ -113,69 +117,48 @@ function serveStream(ctx: CommandContext, options: ReadOptions, key: Bytes, afte
   ctx.reply.bulk(key)
   if (options.group === undefined) return replyRange(ctx, stream, { start: startAfter(after), end: GREATEST_ID, count })
   const group = stream.groups.get(options.group.name)!
-  ctx.db.beforeChange(key)
   const reader = {
     stream,
     group,
     key,
-    consumer: readerOf(ctx, options.group, group, key),
+    consumer: group.consumers.get(options.group.consumer)!,
     isNoAck: options.group.isNoAck,
   }
   if (isForNew(after)) deliverNew(ctx, reader, startAfter(group.lastId), count)
   else deliverHistory(ctx, reader, startAfter(after), count)
-  ctx.db.noted()
+  if (ctx.propagateAs!.length > 0) ctx.db.noted()
 }
 
 function startAfter(id: StreamId): StreamId {
   return idAfter(id) ?? MIN_ID
 }
 
-/** The reading consumer. Created at its first read. With NOACK, replicas are told of it here, because they won't get an XCLAIM. */
-function readerOf(
+/** Marks the consumer as seen, or creates it, even if it gets no entry. With NOACK, replicas are told of it here, because they won't get an XCLAIM. */
+function noteReader(
   ctx: CommandContext,
   { name, consumer, isNoAck }: NonNullable<ReadOptions['group']>,
-  group: ConsumerGroup,
   key: Bytes,
-): Consumer {
-  const existing = consumerSeen(ctx, group, consumer)
-  if (existing !== undefined) return existing
-  if (isNoAck) (ctx.propagateAs ??= []).push(['XGROUP', 'CREATECONSUMER', key, name, consumer])
-  return createConsumer(ctx, key, group, consumer)
+): void {
+  const group = (ctx.db.peek(key) as StreamValue).groups.get(name)!
+  ctx.db.beforeChange(key)
+  if (consumerSeen(ctx, group, consumer) !== undefined) return
+  if (isNoAck) ctx.propagateAs!.push(['XGROUP', 'CREATECONSUMER', key, name, consumer])
+  createConsumer(ctx, key, group, consumer)
 }
 
+/** When the command runs again, `$` must still stand for the id that was the last one at the start. */
 function waitForEntries(
   ctx: CommandContext,
-  options: ReadOptions,
+  args: readonly Bytes[],
+  { keys, group, blockMs, positions: texts }: ReadOptions,
   positions: readonly StreamId[],
-  timeoutMs: number,
 ): void {
-  const { keys, group } = options
-  const afterOf = new Map<Bytes, StreamId>()
-  keys.forEach((key, index) => {
-    if (!afterOf.has(key)) afterOf.set(key, positions[index]!)
-  })
+  const fixed = texts.map((text, index) => (text === '$' ? idText(positions[index]!) : text))
   ctx.node.blockedClients.block(ctx.client, {
     type: 'stream',
     keys,
-    timeoutMs,
-    canServe: (key) => canServe(ctx, options, key, afterOf.get(key)!),
-    serve: (key) => serveOne(ctx, options, key, afterOf.get(key)!),
-    ...(group !== undefined && { refusalWhenGone: 'UNBLOCKED the stream key no longer exists' }),
+    timeoutMs: blockMs!,
+    retryWith: [...args.slice(0, -keys.length), ...fixed],
+    endsWhenGone: group !== undefined,
   })
-}
-
-/** Whether a waiting client can get a reply. If its group no longer exists, that is an error. */
-function canServe(ctx: CommandContext, options: ReadOptions, key: Bytes, after: StreamId): boolean {
-  const isGroupGone =
-    options.group !== undefined && existingStream(ctx.db, key)?.groups.has(options.group.name) === false
-  return isGroupGone || hasEntries(ctx, options, key, after)
-}
-
-function serveOne(ctx: CommandContext, options: ReadOptions, key: Bytes, after: StreamId): void {
-  if (options.group !== undefined && !existingStream(ctx.db, key)!.groups.has(options.group.name)) {
-    throw new ReplyError('NOGROUP the consumer group this client was blocked on no longer exists')
-  }
-  ctx.propagateAs = []
-  replyStreamCount(ctx, 1)
-  serveStream(ctx, options, key, after, options.count === 0 ? BLOCKED_COUNT : options.count)
 }

@@ -28,7 +28,7 @@ export function claimAsReplicated(
   ]
 }
 
-/** The command that tells replicas how far a group has read, for when no XCLAIM does (streamPropagateGroupID). */
+/** The command that tells replicas how far a group has read, and how many entries that are (streamPropagateGroupID). */
 export function groupPositionAsReplicated(key: Bytes, group: ConsumerGroup): readonly Bytes[] {
   return ['XGROUP', 'SETID', key, group.name, idText(group.lastId), 'ENTRIESREAD', String(group.entriesRead ?? -1)]
 }

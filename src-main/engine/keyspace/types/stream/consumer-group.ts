@@ -16,6 +16,8 @@ export class Consumer {
   readonly name: Bytes
   /** When a command last named this consumer (Unix ms). */
   seenAtMs: number
+  /** When it last got an entry (Unix ms); -1 if it never did. */
+  activeAtMs = -1
   readonly pending = new IdIndex<PendingEntry>()
 
   constructor(name: Bytes, seenAtMs: number) {
@@ -41,7 +43,8 @@ export class ConsumerGroup {
 
   copy(): ConsumerGroup {
     const copy = new ConsumerGroup(this.name, this.lastId, this.entriesRead)
-    for (const { name, seenAtMs } of this.consumers.values()) copy.consumers.set(name, new Consumer(name, seenAtMs))
+    for (const { name, seenAtMs, activeAtMs } of this.consumers.values())
+      copy.createConsumer(name, seenAtMs).activeAtMs = activeAtMs
     for (const { consumer, ...entry } of this.pending)
       copy.addPending({ ...entry, consumer: copy.consumers.get(consumer.name)! })
     return copy
@@ -79,6 +82,7 @@ export class ConsumerGroup {
    * as delivered for the first time.
    */
   deliver(id: StreamId, consumer: Consumer, nowMs: number): PendingEntry {
+    consumer.activeAtMs = nowMs
     const fresh: PendingEntry = { id, consumer, deliveredAtMs: nowMs, deliveryCount: 1 }
     if (this.addPending(fresh)) return fresh
     const entry = this.pending.get(id)!

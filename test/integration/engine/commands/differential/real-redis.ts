@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
+import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { connect, type Socket } from 'node:net'
@@ -6,19 +6,16 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Bytes } from '../../../../../src-main/shared/bytes.ts'
 import { freePorts } from '../../../../tools/support/free-ports.ts'
-import { isMissing, tellSkipped } from '../../../../tools/support/program.ts'
+import { isKindMissing, REFERENCE_KIND, serverProgram } from '../../../../tools/support/server-kinds.ts'
 import { replyEnd } from './reply-tree.ts'
 
 const START_TIMEOUT_MS = 10_000
 const REPLY_TIMEOUT_MS = 20_000
 const COMPARISON = 'byte-for-byte comparison of commands'
 
-/** True when a redis-server 7.0 is on PATH to compare with: another version words and formats some replies differently. */
+/** True when the version is there that the built-in node states: another one words and formats some replies differently. */
 export function hasRedisServer(): boolean {
-  if (isMissing('redis-server', COMPARISON)) return false
-  if (/v=7\.0\./.test(spawnSync('redis-server', ['--version'], { encoding: 'utf8' }).stdout)) return true
-  tellSkipped('redis-server 7.0', COMPARISON)
-  return false
+  return !isKindMissing(REFERENCE_KIND, COMPARISON)
 }
 
 /** A real redis-server on a random port of the loopback interface, and one connection to it. */
@@ -45,7 +42,10 @@ export class RealRedis {
     const folder = mkdtempSync(join(tmpdir(), 'slotscope-differential-'))
     const options = ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--appendonly', 'no', '--dir', folder]
     // SORT ALPHA goes by the locale; ours compares bytes.
-    const server = spawn('redis-server', options, { stdio: 'ignore', env: { ...process.env, LC_ALL: 'C' } })
+    const server = spawn(serverProgram(REFERENCE_KIND), options, {
+      stdio: 'ignore',
+      env: { ...process.env, LC_ALL: 'C' },
+    })
     return new RealRedis(server, folder, await connectWithin(port, START_TIMEOUT_MS))
   }
 

@@ -41,7 +41,8 @@ export function timeless(tree: ReplyTree): string {
     children.at(-1)!.kind === ':'
   const told = children.map((child, at) => {
     const isTime =
-      (isPending && at === children.length - 2) || (at > 0 && /^(idle|seen-time)$/.test(children[at - 1]!.text))
+      (isPending && at === children.length - 2) ||
+      (at > 0 && /^(idle|inactive|seen-time|active-time)$/.test(children[at - 1]!.text) && child.text !== '-1')
     return isTime ? 'time' : timeless(child)
   })
   return `${tree.kind}${tree.text}(${told.join(',')})`

@@ -10,7 +10,7 @@ export const lists = [
   'LINDEX <key> <index>',
   'LSET <key> <index> <value>',
   'LINSERT <key> (BEFORE|AFTER|x) <value> <value>',
-  'LREM <key> <index> <value>',
+  'LREM <key> (<index>|<index>|-9223372036854775808) <value>',
   'LTRIM <key> <index> <index>',
   'LPOS <key> <value> [RANK <index>] [COUNT <count>] [MAXLEN <count>]',
   'LMOVE <key> <key> (LEFT|RIGHT) (LEFT|RIGHT|x)',

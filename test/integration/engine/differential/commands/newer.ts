@@ -1,4 +1,4 @@
-/** What redis-server 7.0 lacks, compared with Valkey 9.1. No moment that is past: there Valkey removes a key at once, where Redis sets it first. */
+/** What Redis 8.0 lacks, compared with Valkey 9.1. No moment that is past: there Valkey removes a key at once, where Redis sets it first. */
 export const newer = [
   'SET <key> <value>',
   'SET <key> <value> IFEQ <value> [GET] [EX <future>|KEEPTTL]',
@@ -9,12 +9,6 @@ export const newer = [
   'MSETEX (1|2|0|x|-1) (<key> <value>)... [EX 0|EX 10 PX 10|NX XX|GET|IFEQ a|EX]',
   'EXPIRETIME <key>',
   'HSET <key> (<field> <value>)...',
-  'HSETEX <key> [NX|XX] [FNX|FXX] [EX <future>|EXAT 9999999999|PXAT 9999999999999|KEEPTTL|EX 0|EXAT 1] FIELDS 1 <field> <value>',
-  'HSETEX <key> (FIELDS 2 <field> <value> <field> <value>|FIELDS (0|2|x|-1) <field> <value>|EX 10 KEEPTTL FIELDS 1 a b|PERSIST FIELDS 1 a b|EX (x|-1|9223372036854775807) FIELDS 1 a b|NX XX FIELDS 1 a b)',
-  'HGETEX <key> [EXAT 9999999999|PERSIST|EX 0|EXAT 1] FIELDS 1 <field>',
-  'HGETEX <key> (FIELDS 2 <field> <field>|FIELDS (0|2|x|-1) <field>|EX 10 PERSIST FIELDS 1 a|KEEPTTL FIELDS 1 a|EX (x|-1) FIELDS 1 a|PERSIST PERSIST FIELDS 1 a)',
-  'HGETDEL <key> FIELDS 1 <field>',
-  'HGETDEL <key> (FIELDS 2 <field> <field>|FIELDS (0|2|x|-1) <field>|EX 10 FIELDS 1 a)',
   'HGETALL <key>',
   'HLEN <key>',
   'ZADD <key> ((1|2.5|-7|inf) <member>)...',
@@ -30,4 +24,25 @@ export const newer = [
   'TYPE <key>',
   'EXISTS <key>',
   'DEL <key>',
+] as const
+
+/** Commands with options for fields, compared with Redis 8.0. */
+export const hashFields = [
+  'HSET <key> (<field> <value>)...',
+  'HSETEX <key> [FNX|FXX] [EXAT 9999999999|PXAT 9999999999999|KEEPTTL|EX 0|EXAT 1] FIELDS 1 <field> <value>',
+  'HSETEX <key> (FIELDS 2 <field> <value> <field> <value>|FIELDS (0|2|x|-1) <field> <value>|EX 10 KEEPTTL FIELDS 1 a b|PERSIST FIELDS 1 a b|EX (x|-1|9223372036854775807) FIELDS 1 a b|FNX FXX FIELDS 1 a b)',
+  'HGETEX <key> [EXAT 9999999999|PERSIST|EX 0|EXAT 1] FIELDS 1 <field>',
+  'HGETEX <key> (FIELDS 2 <field> <field>|FIELDS (0|2|x|-1) <field>|EX 10 PERSIST FIELDS 1 a|KEEPTTL FIELDS 1 a|EX (x|-1) FIELDS 1 a|PERSIST PERSIST FIELDS 1 a)',
+  'HGETDEL <key> FIELDS 1 <field>',
+  'HGETDEL <key> (FIELDS 2 <field> <field>|FIELDS (0|2|x|-1) <field>|EX 10 FIELDS 1 a)',
+  '(HEXPIREAT|HPEXPIREAT) <key> (9999999999|9999999999999|1|-1|x) [NX|XX|GT|LT] FIELDS (1|2|0|x) <field>',
+  '(HEXPIRETIME|HPEXPIRETIME|HPERSIST) <key> FIELDS (1|2|0|x) <field>',
+  'HGET <key> <field>',
+  '(HLEN|EXISTS|OBJECT ENCODING|DEL) <key>',
+] as const
+
+/** Valkey's NX and XX. Errors have Redis's words, so only correct requests are compared. */
+export const keyConditions = [
+  'HSETEX <key> [NX|XX] [FNX|FXX] [EXAT 9999999999|KEEPTTL|EXAT 1] FIELDS 1 <field> <value>',
+  '(HGETALL|DEL) <key>',
 ] as const

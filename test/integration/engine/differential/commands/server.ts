@@ -56,7 +56,7 @@ export const clients = [
   'SELECT (0|1|15|16|-1|x)',
   'ECHO <value>',
   'PING [<value>]',
-  'AUTH (x|nobody x)',
+  'AUTH x',
   'RESET',
   'MULTI',
   'EXEC',

@@ -36,8 +36,8 @@ describe('the wording of CLUSTER errors', () => {
     [['replicas', C], 'ERR The specified node is not a master'],
     [['count-failure-reports', 'nobody'], 'ERR Unknown node nobody'],
     [['meet', 'localhost', '7000'], 'ERR Invalid node address specified: localhost:7000'],
-    [['meet', '127.0.0.1', 'port'], 'ERR Invalid TCP base port specified: port'],
-    [['meet', '127.0.0.1', '7000', 'bus'], 'ERR Invalid TCP bus port specified: bus'],
+    [['meet', '127.0.0.1', 'port'], 'ERR Invalid base port specified: port'],
+    [['meet', '127.0.0.1', '7000', 'bus'], 'ERR Invalid bus port specified: bus'],
     [
       ['meet', '127.0.0.1', '7000', '17000', 'x'],
       "ERR unknown subcommand or wrong number of arguments for 'meet'. Try CLUSTER HELP.",

@@ -116,7 +116,7 @@ export class EmbeddedExecutor {
     const node = {
       clock,
       databases,
-      stats: { lazilyFreedValues: 0, countLookups: () => {} },
+      stats: { lazilyFreedValues: 0, expiredFields: 0, countLookups: () => {} },
       random: new SeededRandom(1),
       outputLimits: { hardBytes: () => Infinity },
       config: { get: (name: string) => this.config.get(name) ?? '' },
@@ -126,7 +126,7 @@ export class EmbeddedExecutor {
       persistence: { flushed: () => {} },
     }
     this.context = {
-      client: {},
+      client: { lastCommand: '' },
       node,
       reply,
       db: databases[0],

@@ -38,6 +38,7 @@ describe('what replicas are sent of a stream', () => {
     expect(sentFor(...GROUP, 'xreadgroup group g ann count 2 streams s >')).toEqual([
       `XCLAIM s g ann 0 1-0 TIME ${NOW_MS} RETRYCOUNT 1 FORCE JUSTID LASTID 1-0`,
       `XCLAIM s g ann 0 2-0 TIME ${NOW_MS} RETRYCOUNT 1 FORCE JUSTID LASTID 2-0`,
+      'XGROUP SETID s g 2-0 ENTRIESREAD 2',
     ])
   })
 

@@ -154,7 +154,7 @@ describe("XINFO's entries-read and lag are those of redis-server 7.0", () => {
     [[], 0, 2, [1], 2, 3],
     [[1, 2, 3, 4, 5], 0, 0, [], undefined, 0],
     [[1, 2, 3, 4, 5], 5, 0, [], undefined, 0],
-    [[], 0, 2, [1, 2, 3, 4, 5], 2, 3],
+    [[], 0, 2, [1, 2, 3, 4, 5], 2, 0],
   ])(
     '%j deleted, after %i, %i read, %j deleted: %s and %s',
     (deleted, start, count, deletedLater, entriesRead, lag) => {

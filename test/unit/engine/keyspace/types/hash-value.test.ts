@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { DEFAULT_ENCODING_LIMITS, NEVER_COMPACT } from '../../../../../src-main/engine/keyspace/encoding-limits.ts'
+import { DEFAULT_ENCODING_LIMITS } from '../../../../../src-main/engine/keyspace/encoding-limits.ts'
 import { HashValue } from '../../../../../src-main/engine/keyspace/types/hash-value.ts'
 import { Seeded } from '../../../../tools/fuzz/seeded.ts'
 
@@ -132,12 +132,9 @@ describe('fields that run out', () => {
     ])
   })
 
-  it('do not change how the copy is kept', () => {
+  it('show in the encoding of a small hash and of its copies', () => {
     const hash = hashWithExpiries()
-    expect([
-      hash.copy(NEVER_COMPACT).encoding(),
-      hash.copy(NEVER_COMPACT).without([]).encoding(),
-      hash.copy(DEFAULT_ENCODING_LIMITS).encoding(),
-    ]).toEqual(['hashtable', 'hashtable', 'listpack'])
+    const copies = [hash.copy(DEFAULT_ENCODING_LIMITS), hash.without([])]
+    expect([hash, ...copies].map((each) => each.encoding())).toEqual(['listpackex', 'listpackex', 'listpackex'])
   })
 })

@@ -21,14 +21,14 @@ describe('a set', () => {
     ]).toEqual([false, true, true, false, 2, true, false, ['b']])
   })
 
-  it('gives few integers in their order, and all else as it came', () => {
+  it('gives few integers in their order, and later members behind them', () => {
     const integers = new SetValue(['10', '-5', '9', '100'])
     expect([[...integers.values()], integers.scan(0, 1)]).toEqual([
       ['-5', '9', '10', '100'],
       { next: 0, members: ['-5', '9', '10', '100'] },
     ])
     integers.add('b')
-    expect([...integers.values()]).toEqual(['10', '-5', '9', '100', 'b'])
+    expect([...integers.values()]).toEqual(['-5', '9', '10', '100', 'b'])
   })
 
   it('orders integers of 64 bits as Redis does, beyond what doubles can tell apart, too', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { DEFAULT_ENCODING_LIMITS, NEVER_COMPACT } from '../../../../../src-main/engine/keyspace/encoding-limits.ts'
+import { DEFAULT_ENCODING_LIMITS } from '../../../../../src-main/engine/keyspace/encoding-limits.ts'
 import { HashValue } from '../../../../../src-main/engine/keyspace/types/hash-value.ts'
 import { ListValue } from '../../../../../src-main/engine/keyspace/types/list-value.ts'
 import { SetValue } from '../../../../../src-main/engine/keyspace/types/set-value.ts'
@@ -49,18 +49,10 @@ describe('a copy of a value', () => {
     expect([typeName(value), typeName(copy), contentOf(copy)]).toEqual([type, type, contentOf(make())])
   })
 
-  it('goes by the limits of the database it comes into', () => {
-    const values = [new HashValue([['a', '1']]), new SetValue(['1']), new SortedSetValue([['a', 1]])]
-    expect(values.map((value) => value.encoding())).toEqual(['listpack', 'intset', 'listpack'])
-    expect(values.map((value) => (copyValue(value, NEVER_COMPACT) as typeof value).encoding())).toEqual([
-      'hashtable',
-      'hashtable',
-      'skiplist',
-    ])
-    const copied = copyValue(stream(), { ...DEFAULT_ENCODING_LIMITS, streamNodeEntries: 1 }) as StreamValue
-    const before = copied.nodes.length
-    copied.append({ ms: 1000, seq: 0 }, ['a', 'b'])
-    expect(copied.nodes.length).toBe(before + 1)
+  it('has the encoding of the first one, even if that has shrunk since', () => {
+    const set = new SetValue(['a', 'x'.repeat(65)])
+    set.delete('x'.repeat(65))
+    expect(copyValue(set, DEFAULT_ENCODING_LIMITS).encoding()).toBe('hashtable')
   })
 })
 
@@ -76,7 +68,16 @@ describe('OBJECT ENCODING', () => {
     expect(stringEncoding(text)).toBe(encoding)
   })
 
-  it('of lists and streams is always the same', () => {
-    expect([new ListValue().encoding(), new StreamValue().encoding()]).toEqual(['quicklist', 'stream'])
+  it('of a list follows its size, and goes back at half the limit', () => {
+    const list = new ListValue(['a', 'b', 'c', 'd'], { ...DEFAULT_ENCODING_LIMITS, listSize: 4 })
+    const seen = [list.encoding()]
+    list.expect(['e'])
+    list.pushTail('e')
+    for (let left = 3; left > 0; left--) {
+      list.popHead()
+      list.shrunk()
+      seen.push(list.encoding())
+    }
+    expect(seen).toEqual(['listpack', 'quicklist', 'quicklist', 'listpack'])
   })
 })

@@ -66,14 +66,14 @@ export class MemoryNode {
       config,
       databases,
       replication,
-      stats: { lazilyFreedValues: 0, countLookups: () => undefined },
+      stats: { lazilyFreedValues: 0, expiredFields: 0, countLookups: () => undefined },
       outputLimits: { hardBytes: () => Infinity },
       blockedClients: { touched: () => undefined },
       tracking: { flushing: (flush: () => void) => flush() },
       persistence: { flushed: () => undefined },
     }
     this.context = {
-      client: {},
+      client: { lastCommand: '' },
       node,
       reply: this.reply,
       db: databases[0],

@@ -41,7 +41,13 @@ describe('an RDB file says of a key', () => {
   it('that it is empty or of a kind nobody knows here, and the others are read', () => {
     expect([...readRdb(fileOf(`\x02${text('empty')}\0\x07${text('module')}\x01\0${ENTRY}`))]).toEqual([
       { kind: 'dropped', dbIndex: 0, key: 'empty', fault: 'empty', why: 'aggregate without elements' },
-      { kind: 'dropped', dbIndex: 0, key: 'module', fault: 'unsupported', why: 'a module value is not supported' },
+      {
+        kind: 'dropped',
+        dbIndex: 0,
+        key: 'module',
+        fault: 'unsupported',
+        why: 'a value of the module type AAAAAAAAA is not supported',
+      },
       entry,
     ])
   })
@@ -54,7 +60,7 @@ describe('an RDB file says of a key', () => {
 
 describe('an RDB file is refused', () => {
   it.each([
-    ['REDIS0013', '', 'cannot read RDB version 13'],
+    ['REDIS0015', '', 'cannot read RDB version 15'],
     ['REDIS0000', '', 'cannot read RDB version 0'],
     ['VALKEY081', '', 'cannot read RDB version 81'],
     ['REDIS 010', '', 'wrong signature'],
@@ -118,7 +124,7 @@ describe('loading a file', () => {
       report.unsupported.length,
     ]).toEqual([12, 10, 'empty:0', 102, 100])
     expect([report.unsupported[0], [...report.auxiliary], report.functions]).toEqual([
-      { key: 'module:0', why: 'a module value is not supported' },
+      { key: 'module:0', why: 'a value of the module type AAAAAAAAA is not supported' },
       [['name', 'words']],
       ['code'],
     ])

@@ -1,3 +1,5 @@
+import { shortDouble } from '../../../../../resp/double.ts'
+import type { HashValue } from '../../../../keyspace/types/hash-value.ts'
 import { createHash } from 'node:crypto'
 import type { Bytes } from '../../../../../shared/bytes.ts'
 import type { Keyspace } from '../../../../keyspace/keyspace.ts'
@@ -41,9 +43,9 @@ function mixValue(digest: Digest, value: Value, hasExpiry: boolean): void {
   if (typeof value === 'string') digest.mix(value)
   else if (value.type === 'list') for (const item of value.values()) digest.mix(item)
   else if (value.type === 'set') for (const member of value.members) digest.join(member)
-  else if (value.type === 'hash') for (const [field, text] of value.fields) digest.join(pairDigest(field, text))
+  else if (value.type === 'hash') mixHash(digest, value)
   else if (value.type === 'stream') mixStream(digest, value)
-  else for (const [member, score] of value.scores) digest.join(pairDigest(member, seventeenDigits(score)))
+  else for (const [member, score] of value.scores) digest.join(pairDigest(member, shortDouble(score)))
   if (hasExpiry) digest.join('!!expire!!')
 }
 
@@ -55,10 +57,16 @@ function mixStream(digest: Digest, stream: StreamValue): void {
   })
 }
 
-function pairDigest(one: Bytes, other: Bytes): Uint8Array {
+function mixHash(digest: Digest, hash: HashValue): void {
+  for (const [field, text] of hash.fields)
+    digest.join(pairDigest(field, text, hash.expiresAtMs(field) === undefined ? undefined : '!!hexpire!!'))
+}
+
+function pairDigest(one: Bytes, other: Bytes, mark?: Bytes): Uint8Array {
   const digest = new Digest()
   digest.mix(one)
   digest.mix(other)
+  if (mark !== undefined) digest.join(mark)
   return digest.bytes
 }
 
@@ -80,20 +88,6 @@ class Digest {
   hex(): string {
     return Buffer.from(this.bytes).toString('hex')
   }
-}
-
-/** Formats a double like C's `%.17g`. */
-function seventeenDigits(value: number): string {
-  if (!Number.isFinite(value)) return value > 0 ? 'inf' : '-inf'
-  if (Object.is(value, -0)) return '-0'
-  const [mantissa, exponentText] = value.toExponential(16).split('e') as [string, string]
-  const exponent = Number(exponentText)
-  if (exponent >= -4 && exponent < 17) return trimmed(value.toFixed(Math.min(100, Math.max(0, 16 - exponent))))
-  return `${trimmed(mantissa)}e${exponent < 0 ? '-' : '+'}${String(Math.abs(exponent)).padStart(2, '0')}`
-}
-
-function trimmed(digits: string): string {
-  return digits.includes('.') ? digits.replace(/\.?0+$/, '') : digits
 }
 
 function sha1(part: Bytes | Uint8Array): Uint8Array {

@@ -16,6 +16,11 @@ export function clientsLines({ node }: CommandContext): readonly string[] {
     `client_recent_max_output_buffer:${largest((client) => client.outputBufferBytes)}`,
     `blocked_clients:${clients.filter((client) => client.isSuspended).length - node.blockedClients.leavingCount}`,
     `tracking_clients:${node.tracking.clientCount}`,
+    `pubsub_clients:${clients.filter((client) => client.subscriptionCount > 0).length}`,
+    `watching_clients:${clients.filter((client) => client.watched.size > 0).length}`,
     `clients_in_timeout_table:${node.blockedClients.timedCount}`,
+    `total_watched_keys:${node.watchedKeys.keyCount}`,
+    `total_blocking_keys:${node.blockedClients.keyCount(() => true)}`,
+    `total_blocking_keys_on_nokey:${node.blockedClients.keyCount(({ endsWhenGone }) => endsWhenGone === true)}`,
   ]
 }

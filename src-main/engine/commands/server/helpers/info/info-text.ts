@@ -6,11 +6,12 @@ import { replicationInfo } from '../../../../replication/info.ts'
 import type { CommandContext } from '../../../context.ts'
 import { clientsLines } from './clients.ts'
 import { commandstatsLines } from './commandstats.ts'
+import { keysizesLines } from './keysizes.ts'
 import { keyspaceLines } from './keyspace.ts'
 import { latencystatsLines } from './latencystats.ts'
 import { memoryLines } from './memory.ts'
 import { cpuLines, serverLines } from './server.ts'
-import { errorstatsLines, statsLines } from './stats.ts'
+import { errorstatsLines, statsLines, threadsLines } from './stats.ts'
 
 interface InfoSection {
   /** The argument of INFO that selects this section. `title` is the heading. */
@@ -32,6 +33,7 @@ const SECTIONS: readonly InfoSection[] = [
     isDefault: true,
     lines: ({ node }) => [...loadingLines(node), ...persistenceInfo(node.persistence, node.appendOnlyFile, node)],
   },
+  { name: 'threads', title: 'Threads', isDefault: true, lines: threadsLines },
   { name: 'stats', title: 'Stats', isDefault: true, lines: statsLines },
   {
     name: 'replication',
@@ -51,6 +53,7 @@ const SECTIONS: readonly InfoSection[] = [
     lines: ({ node }) => [`cluster_enabled:${node.cluster === undefined ? 0 : 1}`],
   },
   { name: 'keyspace', title: 'Keyspace', isDefault: true, lines: keyspaceLines },
+  { name: 'keysizes', title: 'Keysizes', isDefault: true, lines: keysizesLines },
 ]
 
 /** The text of INFO with the requested sections. `default`, `all` and `everything` select several sections, and unknown names are ignored. */

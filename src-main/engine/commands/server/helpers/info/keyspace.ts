@@ -8,7 +8,8 @@ export function keyspaceLines({ node, nowMs }: CommandContext): readonly string[
   return node.databases.flatMap((db, index) => {
     if (db.size === 0) return []
     const expires = db.expiries.count
-    return [`db${index}:keys=${db.size},expires=${expires},avg_ttl=${expires === 0 ? 0 : averageTimeLeftMs(db, nowMs)}`]
+    const averageMs = expires === 0 ? 0 : averageTimeLeftMs(db, nowMs)
+    return [`db${index}:keys=${db.size},expires=${expires},avg_ttl=${averageMs},subexpiry=${db.fields.hashCount}`]
   })
 }
 

@@ -42,6 +42,7 @@ function allocatorLines({
     `allocator_allocated:${heapUsedBytes}`,
     `allocator_active:${heapTotalBytes}`,
     `allocator_resident:${residentBytes}`,
+    'allocator_muzzy:0',
     ...withHuman('total_system_memory', systemTotalBytes),
   ]
 }
@@ -86,11 +87,15 @@ function bufferLines(node: CommandContext['node'], { parts }: MemoryOverview): r
     'mem_not_counted_for_evict:0',
     `mem_replication_backlog:${parts.backlogBytes}`,
     `mem_total_replication_buffers:${parts.backlogBytes + parts.replicaBytes}`,
+    // Always 0, because a replica gets the stream after the snapshot, not beside it.
+    'mem_replica_full_sync_buffer:0',
     `mem_clients_slaves:${parts.replicaBytes}`,
     `mem_clients_normal:${parts.clientBytes}`,
     `mem_cluster_links:${node.cluster?.linkBufferedBytes() ?? 0}`,
     'mem_aof_buffer:0',
     'mem_allocator:v8',
+    // Always 0, because a table grows in one step.
+    'mem_overhead_db_hashtable_rehashing:0',
     'active_defrag_running:0',
     'lazyfree_pending_objects:0',
     `lazyfreed_objects:${node.stats.lazilyFreedValues}`,

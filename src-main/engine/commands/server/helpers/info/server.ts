@@ -38,6 +38,22 @@ export function serverLines({ node }: CommandContext): readonly string[] {
     `config_file:${node.config.configFile ?? ''}`,
     'io_threads_active:0',
     ...(shutdownLeftMs === undefined ? [] : [`shutdown_in_milliseconds:${shutdownLeftMs}`]),
+    ...listenerLines(node),
+  ]
+}
+
+/** Each kind of listener has its fixed number (getListensInfoString). */
+function listenerLines({ config }: CommandContext['node']): readonly string[] {
+  const binds = config
+    .get('bind')
+    .split(' ')
+    .map((address) => `bind=${address}`)
+    .join(',')
+  const [port, path, tlsPort] = [config.integer('port'), config.get('unixsocket'), config.integer('tls-port')]
+  return [
+    ...(port === 0 ? [] : [`listener0:name=tcp,${binds},port=${port}`]),
+    ...(path === '' ? [] : [`listener1:name=unix,bind=${path}`]),
+    ...(tlsPort === 0 ? [] : [`listener2:name=tls,${binds},port=${tlsPort}`]),
   ]
 }
 

@@ -14,7 +14,6 @@ const DEFRAG_LINES = [
 export function statsLines({ node }: CommandContext): readonly string[] {
   const {
     stats,
-    pubsub,
     tracking,
     replication: { counters },
   } = node
@@ -27,21 +26,20 @@ export function statsLines({ node }: CommandContext): readonly string[] {
     `sync_full:${counters.full}`,
     `sync_partial_ok:${counters.partialAccepted}`,
     `sync_partial_err:${counters.partialRefused}`,
-    `expired_keys:${stats.expiredKeys}`,
     `expired_subkeys:${stats.expiredFields}`,
+    `expired_keys:${stats.expiredKeys}`,
     // Always 0, because each expiry cycle checks whole slots and is never cut short.
     'expired_stale_perc:0.00',
     'expired_time_cap_reached_count:0',
     `expire_cycle_cpu_milliseconds:${Math.round(stats.expireCycleMs)}`,
     `evicted_keys:${stats.evictedKeys}`,
     `evicted_clients:${stats.evictedClients}`,
+    `evicted_scripts:${stats.evictedScripts}`,
     `total_eviction_exceeded_time:${Math.round(node.evictor.exceededMs.total)}`,
     `current_eviction_exceeded_time:${Math.round(node.evictor.exceededMs.current)}`,
     `keyspace_hits:${stats.keyspaceHits}`,
     `keyspace_misses:${stats.keyspaceMisses}`,
-    `pubsub_channels:${pubsub.channelCount('channel')}`,
-    `pubsub_patterns:${pubsub.patternCount}`,
-    `pubsubshard_channels:${pubsub.channelCount('shard')}`,
+    ...pubsubLines(node),
     'latest_fork_usec:0',
     'total_forks:0',
     `migrate_cached_sockets:${node.migrationTargets.openCount}`,
@@ -59,9 +57,41 @@ export function statsLines({ node }: CommandContext): readonly string[] {
     `total_writes_processed:${stats.writesProcessed}`,
     'io_threaded_reads_processed:0',
     'io_threaded_writes_processed:0',
+    `client_query_buffer_limit_disconnections:${stats.inputLimitDisconnections}`,
+    `client_output_buffer_limit_disconnections:${stats.outputLimitDisconnections}`,
     // Always 0, because replies are written to strings that grow, not to buffers of a fixed size.
     'reply_buffer_shrinks:0',
     'reply_buffer_expands:0',
+    ...eventLoopLines(stats),
+    `acl_access_denied_auth:${stats.denials.auth}`,
+    `acl_access_denied_cmd:${stats.denials.command}`,
+    `acl_access_denied_key:${stats.denials.key}`,
+    `acl_access_denied_channel:${stats.denials.channel}`,
+  ]
+}
+
+export function threadsLines({ node: { clients, stats } }: CommandContext): readonly string[] {
+  return [`io_thread_0:clients=${clients.count},reads=${stats.readsProcessed},writes=${stats.writesProcessed}`]
+}
+
+/** The event loop may serve other nodes, too. So a cycle is a turn in which this node served requests, and its duration is that of the commands. */
+function pubsubLines({ pubsub }: CommandContext['node']): string[] {
+  return [
+    `pubsub_channels:${pubsub.channelCount('channel')}`,
+    `pubsub_patterns:${pubsub.patternCount}`,
+    `pubsubshard_channels:${pubsub.channelCount('shard')}`,
+  ]
+}
+
+function eventLoopLines(stats: NodeStats): string[] {
+  const turnsPerSecond = stats.perSecond('turns')
+  const meanMicroseconds = turnsPerSecond === 0 ? 0 : stats.perSecond('commandMicroseconds') / turnsPerSecond
+  return [
+    `eventloop_cycles:${stats.turns}`,
+    `eventloop_duration_sum:${Math.round(stats.commandMicroseconds + stats.expireCycleMs * 1000)}`,
+    `eventloop_duration_cmd_sum:${Math.round(stats.commandMicroseconds)}`,
+    `instantaneous_eventloop_cycles_per_sec:${Math.round(turnsPerSecond)}`,
+    `instantaneous_eventloop_duration_usec:${Math.round(meanMicroseconds)}`,
   ]
 }
 
