@@ -5,7 +5,8 @@ const LAYERS = [
   ['engine', 'client'],
   // Features
   ['topology', 'trace', 'simulator', 'kubernetes'],
-  ['profiles', 'lab', 'trib', 'keys', 'proxy'],
+  ['keys'],
+  ['profiles', 'lab', 'trib', 'proxy'],
   ['metrics', 'terminal', 'sandbox', 'deploy'],
   ['doctor', 'drills', 'gossip', 'testing'],
   // Services

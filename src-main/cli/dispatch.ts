@@ -10,6 +10,8 @@ const SUBCOMMANDS: ReadonlyMap<string, () => Promise<CliCommand>> = new Map<stri
   ['drill', async () => (await import('./drill.ts')).drillCommand],
   ['web', async () => (await import('./web.ts')).webCommand],
   ['doctor', async () => (await import('./doctor.ts')).doctorCommand],
+  ['compare', async () => (await import('./compare.ts')).compareCommand],
+  ['sizes', async () => (await import('./sizes.ts')).sizesCommand],
   ['trib', async () => (await import('./trib.ts')).tribCommand],
   ['slot', async () => (await import('./slot.ts')).slotCommand],
   ['trace', async () => (await import('./trace.ts')).traceCommand],

@@ -58,6 +58,20 @@ export const SUBCOMMAND_HELP: ReadonlyMap<string, SubcommandHelp> = new Map([
     },
   ],
   [
+    'compare',
+    {
+      usage: 'compare SOURCE TARGET [--counts | --sample N] [--json | --csv]',
+      summary: 'list the keys that differ between two deployments, or one and a backup',
+    },
+  ],
+  [
+    'sizes',
+    {
+      usage: 'sizes FILE... [--shards N] [--json | --csv TABLE]',
+      summary: 'report the memory of the keys in RDB files, without a server',
+    },
+  ],
+  [
     'cli',
     {
       usage: 'cli [-c] [-h HOST] [-p PORT] [--trace] [command ...]',

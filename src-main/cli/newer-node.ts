@@ -63,7 +63,7 @@ function runInstead(node: string, script: string): void {
   const child = spawn(node, [...process.execArgv, script, ...process.argv.slice(2)], { stdio: 'inherit' })
   // A terminal sends Ctrl-C and Ctrl-\ to the whole foreground group, so the child gets them without our help.
   const fromTerminal = process.stdin.isTTY || process.stdout.isTTY
-  for (const signal of ['SIGINT', 'SIGQUIT', 'SIGTERM', 'SIGHUP', 'SIGUSR2'] as const) {
+  for (const signal of ['SIGINT', 'SIGQUIT', 'SIGTERM', 'SIGHUP', 'SIGUSR1', 'SIGUSR2'] as const) {
     const sentToGroup = fromTerminal && (signal === 'SIGINT' || signal === 'SIGQUIT')
     process.on(signal, () => {
       if (!sentToGroup) child.kill(signal)

@@ -9,3 +9,9 @@ import { setFlagsFromString } from 'node:v8'
 export function keepYoungGenerationSmall(): void {
   setFlagsFromString('--semi-space-growth-factor=1')
 }
+
+/** For jobs that go through millions of keys and keep few. V8 would let the heap grow to several times what is in use. */
+export function keepHeapSmall(): void {
+  keepYoungGenerationSmall()
+  setFlagsFromString('--heap-growing-percent=20')
+}

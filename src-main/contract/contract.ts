@@ -17,6 +17,7 @@ import { listeningSchemas, type ListeningAnswers, type ListeningEvents } from '.
 import { partitionSchemas, type PartitionAnswers } from './partition.ts'
 import { proxySchemas, type ProxyAnswers } from './proxy.ts'
 import { sandboxSchemas, type SandboxAnswers, type SandboxEvents } from './sandboxes.ts'
+import { type CompareAnswers, compareSchemas } from './compare.ts'
 import { sizeSchemas, type SizeAnswers, type SizeEvents } from './sizes.ts'
 import { slotSchemas, type SlotAnswers } from './slots.ts'
 import { terminalSchemas, type TerminalAnswers, type TerminalEvents } from './terminal.ts'
@@ -56,6 +57,7 @@ export const callSchemas = {
   ...valueSchemas,
   ...bulkSchemas,
   ...sizeSchemas,
+  ...compareSchemas,
   ...metricSchemas,
   ...listeningSchemas,
   ...tourSchemas,
@@ -88,6 +90,7 @@ export interface CallAnswers
     BulkAnswers,
     BulkMemoryAnswers,
     SizeAnswers,
+    CompareAnswers,
     MetricAnswers,
     ListeningAnswers,
     TourAnswers {}

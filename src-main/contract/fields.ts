@@ -8,6 +8,8 @@ export const host = v.pipe(v.string(), v.minLength(1), v.maxLength(255), v.regex
 export const address = v.object({ host, port })
 export const slot = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(16383))
 export const key = v.pipe(v.string(), v.maxLength(65536))
+/** Of a file or a folder on the machine where the app runs. */
+export const path = v.pipe(v.string(), v.minLength(1), v.maxLength(4096), v.excludes('\0'))
 export const db = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(999_999_999))
 /** Without one, a call means the database and the Sentinel group that the connection was opened with. */
 export const keyspace = v.optional(

@@ -1,6 +1,8 @@
 import type { backupMessages } from '../trib/messages/backup.ts'
 import type { bulkMessages } from '../keys/messages/bulk.ts'
 import type { clientMessages } from '../client/messages.ts'
+import type { compareMessages } from '../keys/messages/compare.ts'
+import type { rdbMessages } from '../keys/messages/rdb.ts'
 import type { deployMessages } from '../deploy/messages.ts'
 import type { drillMessages } from '../drills/messages.ts'
 import type { fileMessages } from '../keys/messages/file.ts'
@@ -41,6 +43,8 @@ interface Catalogues {
   backup: typeof backupMessages
   bulk: typeof bulkMessages
   client: typeof clientMessages
+  compare: typeof compareMessages
+  rdb: typeof rdbMessages
   deploy: typeof deployMessages
   drill: typeof drillMessages
   file: typeof fileMessages

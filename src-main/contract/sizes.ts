@@ -1,7 +1,10 @@
 import * as v from 'valibot'
+import type { RdbSurveyState } from '../keys/rdb/rdb-data.ts'
 import type { SizeReport } from '../keys/sizes/size-data.ts'
-import { id, keyFilter, keyspace, scanSpeed } from './fields.ts'
+import { MAX_PLANNED_SHARDS, RDB_TABLES } from '../shared/rdb-tables.ts'
+import { id, keyFilter, keyspace, path, scanSpeed } from './fields.ts'
 
+export type { RdbGroup, RdbReport, RdbSurveyState, RdbTable } from '../keys/rdb/rdb-data.ts'
 export type {
   Amount,
   KeyGroup,
@@ -14,6 +17,11 @@ export type {
 
 /* Big and hot keys, skew, and memory by type and prefix. */
 
+const prefixRule = {
+  separator: v.pipe(v.string(), v.minLength(1), v.maxLength(8)),
+  depth: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(8)),
+}
+
 export const sizeSchemas = {
   /** Starts a survey in place of the keyspace's last one. It stops when the calling page goes. */
   'sizes.start': v.object({
@@ -22,8 +30,7 @@ export const sizeSchemas = {
     filter: keyFilter,
     speed: scanSpeed,
     oneIn: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100_000)),
-    separator: v.pipe(v.string(), v.minLength(1), v.maxLength(8)),
-    depth: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(8)),
+    ...prefixRule,
     mayTouch: v.optional(v.boolean()),
   }),
   'sizes.stop': v.object({ connectionId: id, keyspace }),
@@ -33,6 +40,15 @@ export const sizeSchemas = {
     keyspace,
     table: v.picklist(['biggest', 'longest', 'hottest', 'nodes', 'slotsByKeys', 'slotsBySize', 'types', 'prefixes']),
   }),
+  /** Measures RDB files in place of the last ones. It stops when the calling page goes. */
+  'rdb.start': v.object({
+    paths: v.pipe(v.array(path), v.minLength(1), v.maxLength(1000)),
+    shardCount: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_PLANNED_SHARDS)),
+    ...prefixRule,
+  }),
+  'rdb.stop': v.object({}),
+  'rdb.report': v.object({}),
+  'rdb.export': v.object({ table: v.picklist(RDB_TABLES) }),
 } as const
 
 export const sizeTimeLimitsS = {} as const
@@ -44,6 +60,12 @@ export interface SizeAnswers {
   'sizes.report': SizeReport | null
   /** A CSV file. */
   'sizes.export': { readonly text: string }
+  'rdb.start': RdbSurveyState
+  'rdb.stop': null
+  /** Null before the first files. */
+  'rdb.report': RdbSurveyState | null
+  /** A CSV file. */
+  'rdb.export': { readonly text: string }
 }
 
 export type SizeEvents = Record<never, never>

@@ -15,6 +15,8 @@ const ECHOES: ReadonlySet<CallName> = new Set<CallName>([
   'evidence.markdown',
   'figures.csv',
   'sizes.export',
+  'rdb.export',
+  'compare.export',
   'pubsub.export',
   'monitor.export',
 ])

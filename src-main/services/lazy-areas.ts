@@ -1,4 +1,5 @@
 import { bulkSchemas } from '../contract/bulk.ts'
+import { compareSchemas } from '../contract/compare.ts'
 import { doctorSchemas } from '../contract/doctor.ts'
 import { evidenceSchemas } from '../contract/evidence.ts'
 import { gossipSchemas } from '../contract/gossip.ts'
@@ -61,6 +62,7 @@ export function lazyAreaCalls(
     ...lazyCalls(kubeSchemas, async () => (await import('./kube.ts')).kubeCalls()),
     ...lazyCalls(valueSchemas, async () => (await import('./values.ts')).valueCalls(context)),
     ...lazyCalls(sizeSchemas, async () => (await import('./sizes.ts')).sizeCalls(context)),
+    ...lazyCalls(compareSchemas, async () => (await import('./compare.ts')).compareCalls(context)),
     ...lazyCalls(metricSchemas, async () => (await import('./metrics.ts')).metricCalls(context)),
     ...lazyCalls(listeningSchemas, async () => (await import('./listening.ts')).listeningCalls(context)),
   }

@@ -5,6 +5,7 @@ import { sizeCsv } from '../keys/sizes/size-csv.ts'
 import { SizeSurvey } from '../keys/sizes/size-survey.ts'
 import type { CallTable } from './call-table.ts'
 import { serviceMessages } from '../contract/service-messages.ts'
+import { rdbCalls } from './rdb-files.ts'
 import type { ServiceContext } from './service-context.ts'
 
 interface Asked {
@@ -13,7 +14,8 @@ interface Asked {
 }
 
 /** Calls about the sizes of keys. Each keyspace of a connection keeps its last survey. */
-export function sizeCalls({ connections, log, onPageClosed }: ServiceContext): CallTable<keyof SizeAnswers> {
+export function sizeCalls(context: ServiceContext): CallTable<keyof SizeAnswers> {
+  const { connections, log, onPageClosed } = context
   const surveys = new Map<string, { readonly survey: SizeSurvey; readonly sessionId: string }>()
   const nameOf = ({ connectionId, keyspace }: Asked): string => {
     const { db, group, fromReplica = false } = connections.get(connectionId).reachOf(keyspace).keyspace
@@ -23,6 +25,7 @@ export function sizeCalls({ connections, log, onPageClosed }: ServiceContext): C
   onPageClosed((closedId) => surveys.forEach(({ survey, sessionId }) => sessionId === closedId && survey.stop()))
 
   return {
+    ...rdbCalls(context),
     'sizes.start': ({ connectionId, keyspace, ...choices }, { sessionId }) => {
       const connection = connections.get(connectionId)
       const survey = new SizeSurvey(connection.reachOf(keyspace), choices)

@@ -1,6 +1,6 @@
 import type { Bytes } from './bytes.ts'
 import { bytesFromText } from './text.ts'
-import { exactText, inQuotes } from './quoting/exact-text.ts'
+import { bytesFromExact, exactText, inQuotes } from './quoting/exact-text.ts'
 
 /** A number, a text, what a server sent, or nothing. */
 export type Cell = number | string | { readonly bytes: Bytes } | undefined
@@ -28,6 +28,11 @@ export function csvText(rows: readonly (readonly Cell[])[]): string {
  */
 export function csvLine(cells: readonly Cell[]): string {
   return `${cells.map(field).join(',')}\r\n`
+}
+
+/** The cell for a name as `exactText` has written it. */
+export function exactCell(text: string | undefined): Cell {
+  return text === undefined ? undefined : { bytes: bytesFromExact(text) }
 }
 
 function field(cell: Cell): string {

@@ -17,6 +17,8 @@ export type MessageArea =
   | 'bulk'
   | 'file'
   | 'value'
+  | 'rdb'
+  | 'compare'
   | 'sandbox'
   | 'saved'
   | 'drill'

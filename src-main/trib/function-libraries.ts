@@ -1,5 +1,5 @@
 import type { Bytes } from '../shared/bytes.ts'
-import { replyBytes, replyItems, type RespValue } from '../resp/reply-value.ts'
+import { librariesIn } from '../client/replies/libraries.ts'
 import type { TribListener } from './event.ts'
 import { backupMessages } from './messages/backup.ts'
 import { tribMessages } from './messages/trib.ts'
@@ -25,9 +25,7 @@ export async function listLibraries(
   const reply = await node.send(['FUNCTION', 'LIST', 'WITHCODE'])
   if (reply.type === 'error')
     return { refusal: serverWords(reply.message), isUnsupported: /unknown command/i.test(reply.message) }
-  return new Map(
-    (replyItems(reply) ?? []).map((library) => [fieldOf(library, 'library_name'), fieldOf(library, 'library_code')]),
-  )
+  return librariesIn(reply)
 }
 
 /** What a node has to pass on. If it doesn't say, that is none, with a warning. @throws ConnectFailure */
@@ -55,11 +53,6 @@ export async function loadLibrary(
 /** From its first line, such as `#!lua name=mylib`. */
 export function libraryNameOf(code: Bytes): Bytes | undefined {
   return /^#![^\n]*?\bname=["']?(\w+)/i.exec(code)?.[1]
-}
-
-function fieldOf(library: RespValue, name: string): Bytes {
-  const fields = replyItems(library) ?? []
-  return replyBytes(fields[fields.findIndex((field, i) => i % 2 === 0 && replyBytes(field) === name) + 1]) ?? ''
 }
 
 /** Names of libraries that the others lack, or have with different code. */

@@ -106,12 +106,14 @@ export class ReplicaWatch {
 
   /** None for a replica that is getting everything anew, or that never had anything. */
   private offsetsOf(
-    { myself: { nodeId }, facts }: ReplicaState,
+    { myself: { nodeId, role }, facts }: ReplicaState,
     primary: ReplicationFacts,
     listed: readonly ListedReplica[],
     countsOldLinks: boolean,
   ): number[] {
-    if (facts?.link === undefined) return []
+    if (facts === undefined) return []
+    // It has been promoted between its two answers, which the next look shows.
+    if (facts.link === undefined) return role === 'replica' && this.linkedIds.has(nodeId) ? [-1] : []
     const downSeconds = facts.link.downSeconds ?? Infinity
     // A link can come up and go down again between two looks.
     const wasLinked = downSeconds < (countsOldLinks ? Infinity : (this.downSecondsById.get(nodeId) ?? 0))

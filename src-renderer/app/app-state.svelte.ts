@@ -44,6 +44,8 @@ import { Sandboxes } from '../features/sandbox/sandboxes.svelte.ts'
 import { Schemes } from '../features/lab/schemes/schemes.svelte.ts'
 import { Selection } from './selection.svelte.ts'
 import { Settings } from './settings/settings.svelte.ts'
+import { Comparing } from '../features/keys/compare/comparing.svelte.ts'
+import { RdbFiles } from '../features/keys/sizes/rdb-files.svelte.ts'
 import { Sizes } from '../features/keys/sizes/sizes.svelte.ts'
 import { SlotMap } from '../features/slots/slot-map.svelte.ts'
 import { TerminalInsights } from '../features/terminal/terminal-insights.svelte.ts'
@@ -110,6 +112,8 @@ export class App {
   readonly values: Values
   readonly bulk: Bulk
   readonly sizes: Sizes
+  readonly rdbFiles: RdbFiles
+  readonly comparing: Comparing
   readonly metrics: Metrics
   readonly listening: Listening
   readonly settings = new Settings()
@@ -163,6 +167,8 @@ export class App {
     this.values = new Values(this)
     this.bulk = new Bulk(this)
     this.sizes = new Sizes(this)
+    this.rdbFiles = new RdbFiles(this)
+    this.comparing = new Comparing(this)
     this.metrics = new Metrics(this)
     this.listening = new Listening(this)
     bridge.onLink((status) => {

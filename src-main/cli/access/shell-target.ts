@@ -20,6 +20,8 @@ import { waysOf } from './ways.ts'
 export interface TargetRequest extends WayOptions, Pick<SecretSources, 'readsPipe' | 'isSecond'> {
   /** The addresses that were typed. `connection` and `kube` bring their own. */
   readonly seeds: readonly NodeAddress[]
+  /** What a URL has said, in place of `seeds`. */
+  readonly profile?: ConnectionProfile | undefined
   readonly username?: string | undefined
   /** Only one that was typed. */
   readonly password?: string | undefined
@@ -88,6 +90,7 @@ async function profileOf(
 ): Promise<ConnectionProfile> {
   if (request.connection !== undefined) return withCurrentPods(await savedProfile(request.connection, io))
   if (kube !== undefined) return profileOfKube(kube)
+  if (request.profile !== undefined) return request.profile
   const seeds = request.seeds.length > 0 ? request.seeds : [NO_SEED]
   return { seeds, environment: 'none', readOnly: false, trustsAnnounced: false, natMap: [] }
 }

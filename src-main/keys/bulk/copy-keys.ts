@@ -1,36 +1,33 @@
 import type { Bytes } from '../../shared/bytes.ts'
-import { hasCode, type Message } from '../../shared/message.ts'
+import type { Message } from '../../shared/message.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { bulkMessages } from '../messages/bulk.ts'
 import type { BulkOrder } from './bulk-data.ts'
 import { isDraft } from './draft.ts'
 import type { Job } from './job.ts'
-import { KeyReader, type KeySink } from './key-reader.ts'
+import { KeyCopier } from './key-copier.ts'
 import type { KeyWriter, WriteResult } from './key-writer.ts'
-import type { Piece } from './piece.ts'
-import { isServerError } from './replies.ts'
 import { scanToRead } from './source-remarks.ts'
-import type { Result } from './trouble.ts'
 import { withCheckedWrites, type WriteCheck } from './write-check.ts'
 
 type CopyOrder = Extract<BulkOrder, { kind: 'copy' }>
 
-const NO_DUMPS = /^(?:NOPERM|ERR unknown command).*\b(dump|restore)\b/i
-
 /** @param isSamePlace whether the copies go to the servers that are scanned */
 export async function copyKeys(job: Job, order: CopyOrder, isSamePlace: boolean): Promise<void> {
   await withCheckedWrites(job, { replaces: order.replaces, tellsNew: isSamePlace }, async (writer, check) => {
-    const reader = new KeyReader(job.reader)
-    const copy = new Copy(job, order, isSamePlace, { reader, writer, check })
-    await scanToRead(job, order.filter, (keys, node) => copy.take(keys, node)).finally(() => reader.close())
+    const copier = new KeyCopier(job.reader, job.writer.cluster, () =>
+      job.remark({ text: bulkMessages.copiedByElements, isGap: false }),
+    )
+    const copy = new Copy(job, order, isSamePlace, { copier, writer, check })
+    await scanToRead(job, order.filter, (keys, node) => copy.take(keys, node)).finally(() => copier.close())
     copy.finish()
   })
 }
 
 class Copy {
   readonly #job: Job
-  readonly #reader: KeyReader
+  readonly #copier: KeyCopier
   readonly #writer: KeyWriter
   readonly #check: WriteCheck
   readonly #oldPrefix: Bytes
@@ -40,16 +37,15 @@ class Copy {
   readonly #doubtful: (readonly [Bytes, NodeLabel])[] = []
   /** Keys of the source that a copy has replaced. They were there before, so they are not this job's own. */
   readonly #replaced = new Set<Bytes>()
-  #usesDumps = true
 
   constructor(
     job: Job,
     { oldPrefix, newPrefix }: CopyOrder,
     isSamePlace: boolean,
-    { reader, writer, check }: { reader: KeyReader; writer: KeyWriter; check: WriteCheck },
+    { copier, writer, check }: { copier: KeyCopier; writer: KeyWriter; check: WriteCheck },
   ) {
     this.#job = job
-    this.#reader = reader
+    this.#copier = copier
     this.#writer = writer
     this.#check = check
     this.#oldPrefix = bytesFromExact(oldPrefix)
@@ -64,23 +60,12 @@ class Copy {
       this.#leaveOut(key, node)
       return false
     })
-    const refused: Bytes[] = []
-    const { source, target } = this.#job.options
-    const asDump = this.#usesDumps && ![source, target].some((each) => each?.service?.hasOwnDumps)
-    const record = (key: Bytes, result: WriteResult): void => this.#record(key, node, result)
-    await this.#reader.read(
-      keys,
-      this.#sink((key, result) => (asDump && refusesDumps(result) ? void refused.push(key) : record(key, result))),
-      { asDump, foundAt: node },
-    )
-    if (refused.length > 0) {
-      this.#usesDumps = false
-      this.#job.remark({
-        text: bulkMessages.copiedByElements,
-        isGap: false,
-      })
-      await this.#reader.read(refused, this.#sink(record))
-    }
+    await this.#copier.copy(keys, {
+      writer: this.#writer,
+      prepare: async (pieces) => pieces.map((piece) => ({ ...piece, key: this.#newName(piece.key) })),
+      record: (key, result) => this.#record(key, node, result),
+      foundAt: node,
+    })
     await this.#check.afterBatch()
   }
 
@@ -107,29 +92,6 @@ class Copy {
     findings.add('unfitNames', key)
   }
 
-  #sink(record: (key: Bytes, result: WriteResult) => void): KeySink {
-    const renamed = (piece: Piece): Piece => ({ ...piece, key: this.#newName(piece.key) })
-    return {
-      miss: record,
-      takeWhole: async (pieces) =>
-        (await this.#writer.writeWhole(pieces.map(renamed))).forEach((result, index) =>
-          record(pieces[index]!.key, result),
-        ),
-      takeLarge: async ({ key }, pieces) => {
-        const arrival = this.#writer.begin()
-        try {
-          for await (const piece of pieces) {
-            const result = await arrival.add(renamed(piece))
-            if (result !== undefined) return record(key, result)
-          }
-        } catch (error) {
-          await arrival.abandon()
-          throw error
-        }
-      },
-    }
-  }
-
   #newName(key: Bytes): Bytes {
     return this.#newPrefix + key.slice(this.#oldPrefix.length)
   }
@@ -142,8 +104,4 @@ class Copy {
       return key.startsWith(this.#newPrefix) ? bulkMessages.hasNewPrefix : undefined
     return this.#newName(key).startsWith(this.#oldPrefix) ? bulkMessages.keepsOldPrefix : undefined
   }
-}
-
-function refusesDumps({ outcome, reason }: Result): boolean {
-  return outcome === 'failed' && (hasCode(reason, bulkMessages.dumpRefused) || isServerError(reason, NO_DUMPS))
 }

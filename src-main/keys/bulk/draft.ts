@@ -124,8 +124,17 @@ export function isDraft(key: Bytes): boolean {
 
 /** Names for the drafts of one job, each in the slot of its key. */
 export class DraftNames {
-  readonly #mark = `slotscope:draft:${randomUUID()}:`
+  readonly #mark: Bytes
   #count = 0
+
+  /** @param uuid a job that goes on in another process finds its drafts by it */
+  constructor(uuid: string = randomUUID()) {
+    this.#mark = `slotscope:draft:${uuid}:`
+  }
+
+  includes(key: Bytes): boolean {
+    return key.includes(this.#mark)
+  }
 
   /** Apart from the keys of applications. */
   apartFrom(key: Bytes): Bytes {

@@ -1,5 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
+import { KEY } from '../../resp/request-bytes.ts'
 import { formatAddress } from '../../shared/address.ts'
 import { hasCode } from '../../shared/message.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
@@ -62,7 +63,7 @@ export class KeyReader {
   async read(
     keys: readonly Bytes[],
     sink: KeySink,
-    { asDump = false, foundAt }: { asDump?: boolean; foundAt?: NodeLabel } = {},
+    { asDump = false, foundAt }: { asDump?: boolean; foundAt?: NodeLabel | undefined } = {},
   ): Promise<void> {
     const sightings = await this.#withGuessedSizes(await this.#look(keys, foundAt, sink))
     const isSmall = (sighting: Sighting): boolean =>
@@ -99,15 +100,9 @@ export class KeyReader {
   }
 
   async #look(keys: readonly Bytes[], foundAt: NodeLabel | undefined, sink: KeySink): Promise<Sighting[]> {
-    const deliveries = await this.#sender.deliver(
-      keys.map((key) => ({
-        key,
-        commands: [
-          ['TYPE', key],
-          ['PTTL', key],
-          ['MEMORY', 'USAGE', key, 'SAMPLES', SAMPLE_COUNT],
-        ],
-      })),
+    const deliveries = await this.#sender.readEach(
+      [['TYPE'], ['PTTL'], ['MEMORY', 'USAGE', KEY, 'SAMPLES', SAMPLE_COUNT]],
+      keys,
     )
     return keys.flatMap((key, index) =>
       unlessMissed(key, sink, () => {
@@ -157,15 +152,20 @@ export class KeyReader {
    */
   async #readWhole(portion: readonly Sighting[], sink: KeySink, asDump: boolean): Promise<Sighting[]> {
     const readOf = (type: string): Command => (asDump ? undefined : READS.get(type)) ?? ['DUMP']
-    const deliveries = await this.#sender.deliver(
-      portion.map(({ key, type }) => ({
-        key,
-        commands: [
-          [readOf(type)[0]!, key, ...readOf(type).slice(1)],
-          ['PTTL', key],
-        ],
-      })),
-    )
+    const deliveries = asDump
+      ? await this.#sender.readEach(
+          [['DUMP'], ['PTTL']],
+          portion.map(({ key }) => key),
+        )
+      : await this.#sender.deliver(
+          portion.map(({ key, type }) => ({
+            key,
+            commands: [
+              [readOf(type)[0]!, key, ...readOf(type).slice(1)],
+              ['PTTL', key],
+            ],
+          })),
+        )
     const unsure = new Set<Bytes>()
     const hashes: Piece[] = []
     const read = portion.flatMap((sighting, index) =>

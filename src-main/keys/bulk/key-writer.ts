@@ -59,7 +59,7 @@ export class KeyWriter {
   readonly #sender: RetryingSender
   readonly #replaces: boolean
   readonly #tellsNew: boolean
-  readonly #names = new DraftNames()
+  readonly #names: DraftNames
   /** By node and feature. */
   readonly #isLacking = new Map<string, boolean>()
   /** By node: why it lets no draft expire. */
@@ -67,7 +67,8 @@ export class KeyWriter {
   #draftsBeside = false
 
   /** @param tellsNew whether to ask if a key exists before it is replaced */
-  constructor(sender: RetryingSender, replaces: boolean, tellsNew = false) {
+  constructor(sender: RetryingSender, replaces: boolean, tellsNew = false, names = new DraftNames()) {
+    this.#names = names
     this.#sender = sender
     this.#replaces = replaces
     this.#tellsNew = tellsNew

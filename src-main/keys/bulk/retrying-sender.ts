@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isTransient } from '../../client/classify-error.ts'
 import { type ErrorReply, errorReplyText } from '../../client/local-error.ts'
+import { unlessLost } from '../../client/connect-failure.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
+import { keyRequestBytes, withKey } from '../../resp/request-bytes.ts'
 import type { NodeAddress } from '../../shared/address.ts'
 import type { Message } from '../../shared/message.ts'
 import { PrimaryCheck } from '../../topology/connections/primary-check.ts'
@@ -111,6 +113,61 @@ export class RetryingSender {
     return deliveries
   }
 
+  /**
+   * The same for reads that every key gets, which `withKey` completes. They go straight to the owners at a fraction of the cost,
+   * and only keys that meet an error there take the way of `deliver`.
+   */
+  async readEach(commands: readonly Command[], keys: readonly Bytes[]): Promise<Delivery[]> {
+    const { cluster } = this
+    const deliveries = new Array<Delivery>(keys.length)
+    const only = cluster.topology.kind === 'cluster' ? undefined : cluster.primaries[0]
+    const groups = Map.groupBy(keys.keys(), (index) => only ?? cluster.ownerOf(keys[index]!))
+    const rest: number[] = []
+    await Promise.all(
+      Array.from(groups, async ([at, indexes]) => {
+        const encoded = keyRequestBytes(
+          commands,
+          indexes.map((index) => keys[index]!),
+        )
+        const answer = at && (await unlessLost(this.#exchange(at, encoded, indexes.length * commands.length)))
+        indexes.forEach((index, place) => {
+          const replies = answer?.replies.slice(place * commands.length, (place + 1) * commands.length)
+          if (replies === undefined || replies.some(isError)) return void rest.push(index)
+          const { sentAtMs, answeredAtMs } = answer!
+          deliveries[index] = {
+            replies,
+            failure: undefined,
+            loss: undefined,
+            at,
+            isAsked: false,
+            sentAtMs,
+            answeredAtMs,
+          }
+        })
+      }),
+    )
+    const again = await this.deliver(
+      rest.map((index) => ({ key: keys[index]!, commands: commands.map((words) => withKey(words, keys[index]!)) })),
+    )
+    rest.forEach((index, place) => (deliveries[index] = again[place]!))
+    return deliveries
+  }
+
+  /** @returns undefined on a read-only connection, which must see each command, and while a shard is in trouble */
+  async #exchange(
+    at: NodeLabel,
+    encoded: Buffer,
+    count: number,
+  ): Promise<Pick<Delivery, 'replies' | 'sentAtMs' | 'answeredAtMs'> | undefined> {
+    if (this.cluster.isReadOnly || this.#giveUpAtMs.has(at.shard)) return undefined
+    const connection = await this.cluster.sharedTo(at)
+    this.primaryCheck.note(at)
+    return this.cluster.paceOf(at).take(this.speed, count, async () => {
+      const sentAtMs = Date.now()
+      return { replies: await connection.exchange(encoded, count), sentAtMs, answeredAtMs: Date.now() }
+    })
+  }
+
   #keyCommand(key: Bytes, words: TimedCommand): KeyCommand {
     return { key, args: isPlain(words) ? words : (to) => this.#clocks.argsAt(to, words) }
   }
@@ -130,6 +187,10 @@ export class RetryingSender {
         )
     }
   }
+}
+
+function isError({ type }: RespValue): boolean {
+  return type === 'error'
 }
 
 function isPlain(words: TimedCommand): words is Command {

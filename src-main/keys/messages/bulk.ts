@@ -56,6 +56,7 @@ export const bulkMessages = defineMessages('bulk', {
   dumpRefused:
     'a value of this type can only go as a dump, which the target refuses: it is older or of another kind, or the dump is damaged',
   fieldsTooLate: 'the target took so long that its fields would expire too late',
+  notSaved: 'The value at the target could not be saved first.',
   exists: 'a key of that name exists already',
   draftForbidden:
     'this user may write neither slotscope:draft:* nor a name that begins with this key’s, where its value is built',

@@ -6,27 +6,33 @@ import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import type { KeyFilter } from '../walk/walk-data.ts'
 import type { NameTally } from './name-tally.ts'
 import { isSameKey, LISTED_KEYS, LISTED_KEYS_A_TYPE, type Ranked, type ShardTally } from './shard-tally.ts'
-import type { Amount, KeyGroup, SizedKey, SizeReport, SlotSizes } from './size-data.ts'
+import type { Amount, KeyGroup, SizedKey, SlotSizes } from './size-data.ts'
 import { TopList } from './top-list.ts'
 
-export interface TalliedShard {
-  readonly node: NodeLabel
+export interface TalliedShard<Node = NodeLabel> {
+  readonly node: Node
   readonly tally: ShardTally
 }
 
-type Tables = Pick<SizeReport, 'biggest' | 'longest' | 'hottest' | 'slotsByKeys' | 'slotsBySize' | 'types' | 'prefixes'>
+type Tables<Node> = Record<'biggest' | 'longest' | 'hottest', SizedKey<Node>[]> &
+  Record<'slotsByKeys' | 'slotsBySize', SlotSizes<Node>[]> &
+  Record<'types' | 'prefixes', KeyGroup[]>
 
 const LISTED_SLOTS = 20
 const LISTED_GROUPS = 100
 
 /** The tables of a report, from the tallies of all shards. @param filter which keys were surveyed */
-export function joinedTallies(shards: readonly TalliedShard[], filter: KeyFilter, isCluster: boolean): Tables {
+export function joinedTallies<Node>(
+  shards: readonly TalliedShard<Node>[],
+  filter: KeyFilter,
+  isCluster: boolean,
+): Tables<Node> {
   const top = (
     most: number,
     listOf: (tally: ShardTally) => TopList<Ranked> | undefined,
     score: 'sizeBytes' | 'length' | 'frequency',
-  ): SizedKey[] => {
-    const list = new TopList<readonly [Ranked, NodeLabel]>(most)
+  ): SizedKey<Node>[] => {
+    const list = new TopList<readonly [Ranked, Node]>(most)
     for (const { node, tally } of shards)
       for (const ranked of listOf(tally)?.items ?? [])
         list.offer(ranked[score]!, [ranked, node], ([other]) => isSameKey(other, ranked))
@@ -58,8 +64,8 @@ export function joinedTallies(shards: readonly TalliedShard[], filter: KeyFilter
   }
 }
 
-function fullestSlots(shards: readonly TalliedShard[], by: keyof Amount): SlotSizes[] {
-  const list = new TopList<readonly [number, Amount, TalliedShard]>(LISTED_SLOTS)
+function fullestSlots<Node>(shards: readonly TalliedShard<Node>[], by: keyof Amount): SlotSizes<Node>[] {
+  const list = new TopList<readonly [number, Amount, TalliedShard<Node>]>(LISTED_SLOTS)
   for (const shard of shards)
     for (const [slot, amount] of shard.tally.slots) list.offer(amount[by], [slot, amount, shard])
   const { items } = list

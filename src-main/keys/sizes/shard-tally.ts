@@ -63,22 +63,29 @@ export class ShardTally {
     const tag = hashTagRange(key)
     if (tag !== undefined && tag.end - tag.start <= MAX_PREFIX_BYTES)
       this.tags.add(key.slice(tag.start, tag.end), sizeBytes)
-    const inSlot = this.slots.get(slot) ?? { keyCount: 0, sizeBytes: 0 }
+    let inSlot = this.slots.get(slot)
+    if (inSlot === undefined) this.slots.set(slot, (inSlot = { keyCount: 0, sizeBytes: 0 }))
     inSlot.keyCount++
     inSlot.sizeBytes += sizeBytes
-    this.slots.set(slot, inSlot)
-    this.#rank({ ...measured, key: cutBytes(key, MAX_NAME_BYTES), isCut: key.length > MAX_NAME_BYTES, slot })
+    this.#rank(measured, slot)
   }
 
-  #rank(ranked: Ranked): void {
-    const { type, sizeBytes, length, frequency } = ranked
-    const isSame = (other: Ranked): boolean => isSameKey(other, ranked)
-    if (sizeBytes !== undefined) this.biggest.offer(sizeBytes, ranked, isSame)
-    if (frequency !== undefined && frequency > 0) this.hottest.offer(frequency, ranked, isSame)
+  #rank(measured: Measured, slot: number): void {
+    const { type, sizeBytes, length, frequency } = measured
+    if (sizeBytes !== undefined) offer(this.biggest, sizeBytes, measured, slot)
+    if (frequency !== undefined && frequency > 0) offer(this.hottest, frequency, measured, slot)
     if (length === undefined) return
-    if (!this.longest.has(type)) this.longest.set(type, new TopList(LISTED_KEYS_A_TYPE))
-    this.longest.get(type)!.offer(length, ranked, isSame)
+    let longest = this.longest.get(type)
+    if (longest === undefined) this.longest.set(type, (longest = new TopList(LISTED_KEYS_A_TYPE)))
+    offer(longest, length, measured, slot)
   }
+}
+
+function offer(list: TopList<Ranked>, score: number, measured: Measured, slot: number): void {
+  if (!list.takes(score)) return
+  const { key } = measured
+  const ranked = { ...measured, key: cutBytes(key, MAX_NAME_BYTES), isCut: key.length > MAX_NAME_BYTES, slot }
+  list.offer(score, ranked, (other) => isSameKey(other, ranked))
 }
 
 /** SCAN may give a key twice, and two shards may have it in turn. */

@@ -1,7 +1,6 @@
 import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import { formatAddress } from '../../shared/address.ts'
-import { type Cell, csvText } from '../../shared/csv.ts'
-import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
+import { type Cell, csvText, exactCell } from '../../shared/csv.ts'
 import { sum } from './joined-tallies.ts'
 import type { KeyGroup, SizedKey, SizeReport, SizeTable, SlotSizes } from './size-data.ts'
 
@@ -26,9 +25,9 @@ function keyRows(keys: readonly SizedKey[]): Cell[][] {
   return [
     ['key', 'name is cut', 'type', 'bytes', 'length', 'LFU counter', 'slot', 'shard', 'node'],
     ...keys.map(({ name, isCut, type, sizeBytes, length, frequency, slot, node }) => [
-      exact(name),
+      exactCell(name),
       isCut ? 'yes' : 'no',
-      exact(type),
+      exactCell(type),
       sizeBytes,
       length,
       frequency,
@@ -67,7 +66,7 @@ function slotRows({ keyCount, sizeBytes, choices }: SizeReport, slots: readonly 
       each.keyCount,
       each.sizeBytes,
       ...even,
-      exact(each.tag?.name),
+      exactCell(each.tag?.name),
       each.tag?.keyCount,
     ]),
   ]
@@ -81,7 +80,7 @@ function groupRows({ shards }: SizeReport, groups: readonly KeyGroup[], heading:
         ? []
         : [
             [
-              exact(name),
+              exactCell(name),
               node.shard,
               formatAddress(node),
               keyCounts[at],
@@ -107,10 +106,6 @@ function groupRows({ shards }: SizeReport, groups: readonly KeyGroup[], heading:
         ]
   })
   return [[heading, 'shard', 'node', 'keys', 'bytes', 'count'], ...listed, ...others]
-}
-
-function exact(text: string | undefined): Cell {
-  return text === undefined ? undefined : { bytes: bytesFromExact(text) }
 }
 
 function part(total: number, count: number): number {

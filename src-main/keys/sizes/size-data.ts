@@ -22,13 +22,13 @@ export interface Amount {
   readonly sizeBytes: number
 }
 
-export interface SizedKey {
+export interface SizedKey<Node = NodeLabel> {
   readonly name: string
   /** The name is too long, and this is only its start. */
   readonly isCut: boolean
   readonly type: string
   readonly slot: number | undefined
-  readonly node: NodeLabel
+  readonly node: Node
   readonly sizeBytes: number | undefined
   /** Bytes of a string, elements of the other types. */
   readonly length: number | undefined
@@ -56,9 +56,9 @@ export interface ShardSizes extends Amount {
   readonly failure: Message | undefined
 }
 
-export interface SlotSizes extends Amount {
+export interface SlotSizes<Node = NodeLabel> extends Amount {
   readonly slot: number
-  readonly node: NodeLabel
+  readonly node: Node
   /** The hash tag that brings at least half of the slot's keys or bytes, and how many keys were seen with it. */
   readonly tag: { readonly name: string; readonly keyCount: number } | undefined
 }

@@ -11,10 +11,14 @@ export class TopList<T> {
     return this.#ranked.map(({ item }) => item)
   }
 
+  takes(score: number): boolean {
+    return this.#ranked.length < this.#mostItems || score > this.#ranked[this.#mostItems - 1]!.score
+  }
+
   /** @param isSame finds an earlier item that this one replaces */
   offer(score: number, item: T, isSame?: (other: T) => boolean): void {
     const ranked = this.#ranked
-    if (ranked.length >= this.#mostItems && score <= ranked.at(-1)!.score) return
+    if (!this.takes(score)) return
     const earlier = isSame === undefined ? -1 : ranked.findIndex((each) => isSame(each.item))
     if (earlier !== -1) ranked.splice(earlier, 1)
     ranked.splice(ranked.findLastIndex((each) => each.score >= score) + 1, 0, { score, item })

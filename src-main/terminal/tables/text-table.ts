@@ -6,6 +6,8 @@ import { greatest } from '../../shared/extremes.ts'
 export interface TextTable {
   readonly head: readonly string[]
   readonly rows: readonly (readonly string[])[]
+  /** Columns that are aligned to the right although they have more than digits, such as units. */
+  readonly figureColumns?: readonly number[]
 }
 
 /** Columns are not cut below this width. A table that is still too wide is printed as records, with one cell per line. */
@@ -14,13 +16,15 @@ const GAP = ' │ '
 const NUMBER = /^-?\d+(\.\d+)?$/
 
 /** The lines of a table: head, rule and rows. Cut to `columns` if given. */
-export function tableLines({ head, rows }: TextTable, columns?: number): string[] {
+export function tableLines({ head, rows, figureColumns = [] }: TextTable, columns?: number): string[] {
   const natural = head.map((name, at) =>
     Math.max(displayWidth(name), greatest(rows.map((row) => displayWidth(row[at] ?? '')))),
   )
   const widths = columns === undefined ? natural : fitted(natural, columns - (head.length - 1) * GAP.length)
   if (widths === undefined) return recordLines({ head, rows }, columns!)
-  const right = head.map((_, at) => rows.length > 0 && rows.every((row) => NUMBER.test(row[at] ?? '')))
+  const right = head.map(
+    (_, at) => figureColumns.includes(at) || (rows.length > 0 && rows.every((row) => NUMBER.test(row[at] ?? ''))),
+  )
   const line = (cells: readonly string[]): string =>
     asciiTrimEnd(widths.map((width, at) => padded(cells[at] ?? '', width, right[at]!)).join(GAP))
   return [line(head), widths.map((width) => '─'.repeat(width)).join('─┼─'), ...rows.map(line)]

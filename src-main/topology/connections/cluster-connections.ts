@@ -44,6 +44,8 @@ export class ClusterConnections {
   /** The only servers that may be the primary; undefined for any. */
   #memberIds: ReadonlySet<string> | undefined
   #identity: DataIdentity | undefined
+  /** By slot, as far as they were asked for in this snapshot. */
+  #owners: { readonly topology: Topology; readonly bySlot: Map<number, NodeLabel | undefined> } | undefined
 
   constructor(
     options: ClusterConnectionsOptions,
@@ -156,9 +158,16 @@ export class ClusterConnections {
 
   /** By the latest snapshot, which may be some seconds old; undefined if nobody serves the key's slot. */
   ownerOf(key: Bytes): NodeLabel | undefined {
-    const { kind, shards } = this.topology
-    if (kind !== 'cluster') return this.primaries[0]
+    const { topology } = this
+    if (topology.kind !== 'cluster') return this.primaries[0]
+    if (this.#owners?.topology !== topology) this.#owners = { topology, bySlot: new Map() }
+    const { bySlot } = this.#owners
     const slot = keySlot(key)
+    return bySlot.get(slot) ?? bySlot.set(slot, this.#ownerOfSlot(slot)).get(slot)
+  }
+
+  #ownerOfSlot(slot: number): NodeLabel | undefined {
+    const { shards } = this.topology
     const shard = shards.find(({ slotRanges }) => slotRanges.some(([first, last]) => first <= slot && slot <= last))
     return shard && (this.#standIns.get(shard.letter) ?? this.nodes.find(({ nodeId }) => nodeId === shard.primaryId))
   }

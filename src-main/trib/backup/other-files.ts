@@ -1,10 +1,10 @@
 import { readdirSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { isRdbName } from '../../keys/rdb/rdb-survey.ts'
 import { greatest } from '../../shared/extremes.ts'
 import type { TribListener } from '../event.ts'
 import { backupMessages } from '../messages/backup.ts'
 import { TribRefusal } from '../refusal.ts'
-import { isSnapshot } from './snapshot-backup.ts'
 
 const APPEND_ONLY = /^[^.].*\.aof$/i
 const MANIFEST = /\.manifest$/i
@@ -27,12 +27,12 @@ export function refuseNewerFiles(
   const chosenAtMs = greatest(chosen.map(changedAtMs))
   const others = [
     ...appendOnlyFiles(folder, onEvent),
-    ...(chosen.some(isSnapshot) ? [] : readdirSync(folder).filter(isSnapshot)),
+    ...(chosen.some(isRdbName) ? [] : readdirSync(folder).filter(isRdbName)),
   ].filter((name) => statSync(join(folder, name)).size > 0)
   const newer = others.find((name) => INCREMENT.test(name) || changedAtMs(name) > chosenAtMs)
   if (newer !== undefined && !isPartial) {
     const advice =
-      isSnapshot(newer) && dirname(newer) === '.' ? backupMessages.separateSnapshots : backupMessages.importInstead
+      isRdbName(newer) && dirname(newer) === '.' ? backupMessages.separateSnapshots : backupMessages.importInstead
     throw new TribRefusal('BAD_ARGUMENT', [backupMessages.newerFile(newer, advice)])
   }
   const unread = [...new Set([...others, ...snapshotsElsewhere(folder)])]
@@ -46,7 +46,7 @@ function snapshotsElsewhere(folder: string): string[] {
       return /^[^.].*\.rdb\.\d+$/i.test(entry) ? [entry] : []
     // `appendOnlyFiles` has warned of a folder that can't be read.
     return namesIn(join(folder, entry), () => undefined)
-      .filter(isSnapshot)
+      .filter(isRdbName)
       .map((name) => join(entry, name))
   })
 }
@@ -59,7 +59,7 @@ function appendOnlyFiles(folder: string, onEvent: TribListener): string[] {
     if (stats?.isDirectory() !== true) return stats !== undefined && APPEND_ONLY.test(entry) ? [entry] : []
     const names = namesIn(path, onEvent)
     return names.some((name) => APPEND_ONLY.test(name) || MANIFEST.test(name))
-      ? names.filter((name) => APPEND_ONLY.test(name) || isSnapshot(name)).map((name) => join(entry, name))
+      ? names.filter((name) => APPEND_ONLY.test(name) || isRdbName(name)).map((name) => join(entry, name))
       : []
   })
 }

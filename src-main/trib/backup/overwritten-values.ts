@@ -28,8 +28,8 @@ export class OverwrittenValues {
     return usedFolders(this.firstFolder)
   }
 
-  /** Call it before these keys are written. @throws TribRefusal, ConnectFailure */
-  async save(owner: TribNode, keys: readonly Bytes[]): Promise<void> {
+  /** Call it before these keys are written. @returns those that it has saved now @throws TribRefusal, ConnectFailure */
+  async save(owner: TribNode, keys: readonly Bytes[]): Promise<Bytes[]> {
     const saved = await keepAside(
       owner,
       keys.filter((key) => !this.saved.has(idOf(owner, key))),
@@ -38,10 +38,11 @@ export class OverwrittenValues {
     if (this.saved.size === 0 && saved.length > 0)
       this.onEvent({ kind: 'warning', text: backupMessages.overwrittenSaved(this.folder) })
     for (const key of saved) this.saved.add(idOf(owner, key))
+    return saved
   }
 
   /** The same for values that clients have written, perhaps not for the first time. Later ones get a folder of their own. @throws TribRefusal, ConnectFailure */
-  async saveEach(owner: TribNode, keys: readonly Bytes[]): Promise<void> {
+  async saveEach(owner: TribNode, keys: readonly Bytes[]): Promise<Bytes[]> {
     const folder = `${this.folder}-later`
     const isKnown = existsSync(folder)
     const again = await keepAside(
@@ -54,7 +55,7 @@ export class OverwrittenValues {
         kind: 'warning',
         text: backupMessages.rewrittenSaved(folder),
       })
-    await this.save(owner, keys)
+    return [...again, ...(await this.save(owner, keys))]
   }
 
   /** A later attempt has also saved what an earlier one wrote, so the first attempt's folder is restored last. */

@@ -2,6 +2,7 @@ import { createReadStream, existsSync, readdirSync, readFileSync, statSync } fro
 import { join } from 'node:path'
 import type { Bytes } from '../../shared/bytes.ts'
 import { DumpCutter } from '../../engine/replication/rdb/dump-cutter.ts'
+import { isRdbName } from '../../keys/rdb/rdb-survey.ts'
 import { errorText } from '../../shared/error.ts'
 import { textOfFile } from '../../shared/user-text.ts'
 import type { TribListener } from '../event.ts'
@@ -17,17 +18,12 @@ import type { KeyBatch } from './stored-key.ts'
 const OF_A_NODE = /^(redis|valkey)-node-.*-[0-9a-f]{40}\.rdb$/
 const BATCH_KEYS = 500
 
-export function isSnapshot(name: string): boolean {
-  // macOS leaves `._dump.rdb` beside a file that it copies.
-  return /^[^.].*\.rdb$/i.test(name)
-}
-
 /**
  * The snapshots to restore from a folder. redis-cli writes its list of nodes last, and leaves the files of earlier primaries where they are.
  * Those would bring back old keys. @throws TribRefusal
  */
 export function snapshotsIn(folder: string, isPartial: boolean, onEvent: TribListener): string[] {
-  const names = readdirSync(folder).filter(isSnapshot).sort()
+  const names = readdirSync(folder).filter(isRdbName).sort()
   if (!names.some((name) => OF_A_NODE.test(name))) return names
   const ids = primaryIdsIn(folder)
   const newestFirst = names.toSorted((a, b) => statSync(join(folder, b)).mtimeMs - statSync(join(folder, a)).mtimeMs)

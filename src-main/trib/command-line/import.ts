@@ -23,7 +23,7 @@ export const importCommand: Subcommand = {
   name: 'import',
   operands: 'host:port',
   summary:
-    "Brings a standalone server's keys into the cluster while it goes on serving. With --live, also what clients write there meanwhile.",
+    'Brings the keys of a server or of another cluster into the cluster while it goes on serving. With --live, also what clients write there meanwhile.',
   options: [
     option.IMPORT_FROM,
     ...option.SOURCE_WAYS,
@@ -32,6 +32,7 @@ export const importCommand: Subcommand = {
     option.FROM_ASKPASS,
     option.FROM_DB,
     option.COPY,
+    option.MATCH,
     ...LIVE_OPTIONS,
     ...option.MOVE_OPTIONS,
   ],
@@ -52,6 +53,7 @@ export const importCommand: Subcommand = {
       source: address,
       db,
       copy: session.has('copy'),
+      pattern: patternOf(session),
       replace: session.has('replace'),
     })
     return 0
@@ -72,6 +74,7 @@ async function importLive(session: TribSession): Promise<number> {
   const outcome = await importLiveFrom({
     ...session.overwritingRequest(seedOperand(session.args)),
     source: { ...source, address },
+    pattern: patternOf(session),
     replace: session.has('replace'),
   })
   const user = session.args.options.get('from-user')
@@ -80,6 +83,13 @@ async function importLive(session: TribSession): Promise<number> {
   if (outcome === 'done' && ways !== '')
     session.onEvent({ kind: 'note', text: `To go back, give trib rollback these options too: ${ways}` })
   return 0
+}
+
+/** An empty variable in a script must not choose all keys. @throws UsageError */
+function patternOf({ args }: TribSession): string | undefined {
+  const pattern = args.options.get('match')
+  if (pattern === '') throw new UsageError('--match needs a pattern')
+  return pattern === '*' ? undefined : pattern
 }
 
 /** Both addresses are printed alike, though they may be meant from different machines. */

@@ -84,7 +84,7 @@ export const ONLY_REPLICAS: OptionSpec = {
   takesValue: false,
   meaning: 'ask replicas only',
 }
-export const IMPORT_FROM = option('from', true, 'host:port of the standalone server')
+export const IMPORT_FROM = option('from', true, 'host:port of the server, or of any node of another cluster')
 export const FROM_USER = option('from-user', true, 'user name at the source')
 export const FROM_PASS = option('from-pass', true, 'password at the source')
 export const FROM_ASKPASS = option('from-askpass', false, 'ask for that password')
@@ -120,6 +120,7 @@ export const LIVE = own(
   'copy while clients go on writing, follow their changes, and switch over when you say so',
 )
 export const COPY = option('copy', false, 'leave the keys at the source')
+export const MATCH = own('match', true, 'from a cluster: only the keys that match this pattern')
 export const FROM_DB = own('from-db', true, 'database at the source (default: 0)')
 export const PARTIAL = own('partial', false, 'also restore a backup that was not finished')
 export const RENEW_TTL = own(

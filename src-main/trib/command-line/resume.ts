@@ -27,8 +27,11 @@ export const resumeCommand: Subcommand = {
     if (operationId === undefined) return showUnfinished(session)
     const request = runRequest(session)
     await resumeOperation(operationId, request)
+    const { header, verified } = journalOf(operationId, request)
+    // An import from a cluster gives its own verdict.
+    const isOwnVerdict = header.plan.steps.some((step) => step.do === 'import-cluster')
     session.onEvent({
-      kind: journalOf(operationId, request).verified?.isComplete === false ? 'note' : 'ok',
+      kind: isOwnVerdict || verified?.isComplete === false ? 'note' : 'ok',
       text: `Operation ${operationId} is done.`,
     })
     return 0

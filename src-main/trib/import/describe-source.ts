@@ -45,7 +45,11 @@ async function warnOfNoWayBack(source: TribNode, owners: readonly TribNode[], on
 }
 
 /** Each kind of difference is named once. */
-async function warnOfSettings(source: TribNode, owners: readonly TribNode[], onEvent: TribListener): Promise<void> {
+export async function warnOfSettings(
+  source: TribNode,
+  owners: readonly TribNode[],
+  onEvent: TribListener,
+): Promise<void> {
   const persistence = (await Promise.all(owners.map((owner) => weakerPersistenceWarning(source, owner)))).find(
     (text) => text !== undefined,
   )

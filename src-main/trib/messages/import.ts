@@ -204,6 +204,65 @@ export const importMessages = defineMessages('import', {
   startAndRetry: '      Start them, and try again.',
   lockedForOtherImport: (servers: string) =>
     `Another live import has switched over, so these servers go on refusing writes: ${servers}`,
+  copyFromCluster: '      Keys are not moved out of a cluster. To copy them, give --copy or --live.',
+  patternNeedsCluster:
+    '[ERR] --match needs a cluster as the source. Keys › Bulk work copies the matching keys of any other.',
+  sameCluster: (source: string) => `[ERR] ${source} is a node of this cluster itself.`,
+  otherCluster: (node: string) => `[ERR] ${node} belongs to another cluster than when this import was planned.`,
+  toCopy: (keys: string, size: string, duration: string, usesDumps: boolean) =>
+    `To copy and compare: about ${keys} keys, ${size}, ${usesDumps ? 'as dumps' : 'by commands'}, in about ${duration}.`,
+  typesNotCarried: (types: string) =>
+    `Keys of these types can't be carried over, since the cluster can't load them: ${types}`,
+  fieldExpiriesNotCarried: "Hashes whose fields expire can't be carried over, since the cluster has no HPEXPIRE.",
+  presentKeysCompared: (count: number, source: string) =>
+    `The cluster has about ${plural(count, 'key')} of ${source} already. Those with other values stay, and keep the import from ending; --replace overwrites them.`,
+  patternIsNotLocked: (source: string) =>
+    `With a pattern, ${source} goes on taking writes after the switch-over. Stop the clients of these keys before you switch over.`,
+  copyingCluster: (source: string, isFirst: boolean) =>
+    `${isFirst ? 'Copying the keys' : 'Going through all keys'} of the cluster at ${source}`,
+  copiedByCommands: 'Dumps are refused, so values are copied by commands.',
+  comparing: (source: string, target: string) => `Comparing the keys of ${source} with those of ${target}`,
+  differsAfterCopy: 'It differs although it was just copied.',
+  copiesSaved: (command: string) =>
+    `Some copies differ from the source, which was not followed all the time and may have lost data. They are saved before they are updated. To bring them back: ${command}`,
+  shardShrank: (node: string, leftCount: number, goneCount: number) => [
+    `[ERR] ${node} has only ${plural(leftCount, 'key')} left. The cluster has copies of at least ${goneCount} more, which may be the last ones.`,
+    '      If that is as it should be, resume with --accept-missing-keys: the copies are saved before they are deleted.',
+  ],
+  slotsMoving: 'Slots are open or moving.',
+  primariesChanging: (source: string) => `The primaries of ${source} are changing.`,
+  feedBroken: (source: string) =>
+    `A primary of ${source} was lost, added or emptied, or too many keys have changed. Going through all keys again.`,
+  targetDisturbed: 'A primary of the cluster was replaced, added or emptied, or has evicted keys.',
+  sideChanged: 'One of the two clusters has changed meanwhile.',
+  copyingAgain: (why: string) => `${why} Going through all keys again.`,
+  notScanned: (node: string, reason: string) => `[ERR] The scan of ${node} did not finish. ${reason}`,
+  keysNotLevel: (count: number) => `${plural(count, 'key is', 'keys are')} not the same in both clusters.`,
+  acceptOrMend: '      Remove the cause and resume. To end the import as it is, resume with --accept-missing-keys.',
+  notCompared: '[ERR] Not all keys could be compared.',
+  stillWritten: (source: string) => `If clients still write to ${source}, stop them, or import with --live.`,
+  librariesDiffer: 'Not every primary is known to have the function libraries of the source.',
+  notReplicated: (nodes: string) =>
+    `No replica has confirmed the last writes of ${nodes}, so a failover there could lose keys.`,
+  nodesNotLocked: (nodes: string) =>
+    `These nodes can't be reached or refuse CONFIG. One that becomes a primary takes writes: ${nodes}`,
+  waitingForQuiet: (source: string) =>
+    `${source} is not kept from taking writes. Waiting until its clients have stopped writing.`,
+  neverQuiet: (source: string) => `[ERR] Clients still write to ${source}. Stop them, and resume.`,
+  targetHasOthers: (count: number, source: string) =>
+    `The cluster also has ${plural(count, 'key')} that ${source} lacks, and that this import has not written as they are. They stay.`,
+  notFullyVerified: (count: number, source: string) =>
+    `Not fully verified: ${plural(count, 'key is', 'keys are')} the same as at ${source}, but see the warnings above.`,
+  allEqual: (count: number, source: string, pattern: string, isLive: boolean) =>
+    `Verified: all ${plural(count, 'key')} of ${source}${pattern === '' ? '' : ` that match ${pattern}`} are the same in the cluster${isLive ? ', and so are those that changed until the switch-over' : ''}.`,
+  clusterLocked: (operationId: string) => [
+    'The old cluster answers reads, and refuses writes (NOREPLICAS). Point your applications at the new one.',
+    `To go back: slotscope trib rollback ${operationId}`,
+  ],
+  clusterNotLocked: 'The old cluster still takes writes. What is written there from now on is not copied.',
+  nothingMatches: (source: string, pattern: string) => `[ERR] No key of ${source} matches ${pattern}`,
+  noMigrateOptions:
+    'An import from a cluster sends no MIGRATE, so --pipeline, --timeout and --move-big-keys change nothing.',
   sourceIsReplica: (source: string, primary: string) =>
     `${source} is a replica. Its primary ${primary} is copied, and takes no writes after the switch-over.`,
 })

@@ -1,5 +1,5 @@
 import { improveAffinity, type AffinityVerdict } from './anti-affinity.ts'
-import { allocateSlots } from './allocate-slots.ts'
+import { allocateSlots } from '../../shared/slots.ts'
 import type { SlotRange } from '../../shared/slots.ts'
 import { allocateReplicas, interleaveHosts, type ReplicaPlacement } from './allocate-replicas.ts'
 import type { PlanNode } from './plan-node.ts'

@@ -11,11 +11,12 @@ export function staysAfterRollback(step: Step): boolean {
     step.do === 'rejoin' ||
     step.do === 'settle-key' ||
     step.do === 'restore-keys' ||
+    (step.do === 'import-cluster' && !step.isLive) ||
     (step.do === 'import-keys' && (step.copy || step.movedKeysPath === undefined))
   )
 }
 
 /** Whether an operation can be rolled back even when it is done. A live import keeps what that needs, because the old servers still have their keys. */
 export function canBeUndoneLater({ steps }: OperationPlan): boolean {
-  return steps.some((step) => step.do === 'import-live')
+  return steps.some((step) => step.do === 'import-live' || (step.do === 'import-cluster' && step.isLive))
 }

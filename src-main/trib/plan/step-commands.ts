@@ -25,6 +25,7 @@ const COMMANDS: Readonly<Record<StepKind, string>> = {
   'copy-functions': 'FUNCTION LOAD',
   'node-timeout': 'CONFIG SET cluster-node-timeout',
   'import-keys': 'MIGRATE',
+  'import-cluster': 'SCAN, DUMP, RESTORE; live also CLIENT TRACKING, CONFIG SET min-replicas-to-write',
   'import-live': 'CLIENT TRACKING, EVALSHA, CLIENT PAUSE, CONFIG SET min-replicas-to-write',
   'restore-keys': 'RESTORE',
   failover: 'CLUSTER FAILOVER',

@@ -63,6 +63,8 @@ export function stepWords(step: Step, nameOf: (nodeId: string) => string): Messa
       return stepMessages.importKeys(formatAddress(step))
     case 'import-live':
       return stepMessages.importKeys(formatAddress(step.source))
+    case 'import-cluster':
+      return stepMessages.importKeys(formatAddress(step.nodes[0]!))
     case 'restore-keys':
       return stepMessages.restoreKeys(step.folder)
     case 'failover':

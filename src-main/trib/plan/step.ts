@@ -28,6 +28,7 @@ export type Step =
   | NodeTimeoutStep
   | ImportKeysStep
   | ImportLiveStep
+  | ImportClusterStep
   | RestoreKeysStep
   | FailoverStep
   | RestartStep
@@ -236,6 +237,24 @@ export interface ImportLiveStep {
   readonly source: SourcePlace
   readonly replace: boolean
   /** A file that says which copies are this import's own, and what it has changed at the source. It stays after the end, for a rollback. */
+  readonly recordPath: string
+}
+
+/** Copies the keys of another cluster, once or until the user switches over, and compares them. */
+export interface ImportClusterStep {
+  readonly do: 'import-cluster'
+  /** The node that the user has named, and then all nodes with their ids. */
+  readonly nodes: readonly { readonly nodeId?: string; readonly host: string; readonly port: number }[]
+  readonly db: number
+  /** Empty for all keys. */
+  readonly pattern: string
+  readonly isLive: boolean
+  readonly replace: boolean
+  /** About how many keys it had when the plan was made. */
+  readonly keyCount: number
+  /** In the names under which large values are built. */
+  readonly draftId: string
+  /** As for a live import. The marks of the values that it has written are in a file beside it. */
   readonly recordPath: string
 }
 

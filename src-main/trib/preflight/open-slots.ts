@@ -32,13 +32,13 @@ export async function refuseOpenSlots({ loaded, missing }: ClusterView, moves: r
 export function refuseForgettingUsed({ loaded }: ClusterView, nodeId: string): void {
   if (loaded.some(({ lines }) => lines.some((line) => line.nodeId === nodeId && line.slotRanges.length > 0)))
     throw new TribRefusal('NODE_HAS_SLOTS', [preflightMessages.stillServesSlots(nodeId)])
-  const witness = loaded.find(({ lines }) => lines.some((line) => line.nodeId === nodeId && answersOnBus(line)))
-  if (witness) throw new TribRefusal('BAD_ARGUMENT', [tribMessages.answersOnBus(nodeId, witness.node.name)])
   const open = loaded
     .flatMap(({ myself }) => (myself.role === 'primary' ? myself.migrating : []))
     .find(({ toNodeId }) => toNodeId === nodeId)
-  if (open === undefined) return
-  throw new TribRefusal('NEEDS_FIX', [preflightMessages.importerHasOnlyCopies(open.slot, nodeId)])
+  if (open) throw new TribRefusal('NEEDS_FIX', [preflightMessages.importerHasOnlyCopies(open.slot, nodeId)])
+  // Last, because it also holds for a moment after a crash, and its advice is wrong while one of the others applies.
+  const witness = loaded.find(({ lines }) => lines.some((line) => line.nodeId === nodeId && answersOnBus(line)))
+  if (witness) throw new TribRefusal('BAD_ARGUMENT', [tribMessages.answersOnBus(nodeId, witness.node.name)])
 }
 
 function answersOnBus(line: ClusterNodeLine): boolean {

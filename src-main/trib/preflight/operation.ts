@@ -168,8 +168,7 @@ export function receiversOf({ steps, nodes }: OperationPlan, direction: 'forward
   const receivers = steps.flatMap((step) => {
     // A rollback first moves half-moved slots on, and a source needs room for its replies if slots are copied.
     if (step.do === 'move-slots' || step.do === 'gather-keys') return [step.sourceId, step.targetId]
-    return direction === 'forward' &&
-      (step.do === 'import-keys' || step.do === 'import-live' || step.do === 'restore-keys')
+    return direction === 'forward' && ['import-keys', 'import-live', 'import-cluster', 'restore-keys'].includes(step.do)
       ? primaryIds
       : []
   })

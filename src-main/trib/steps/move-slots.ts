@@ -147,9 +147,30 @@ async function endMoves(
   return { moved, started }
 }
 
-async function presentEnds({ sourceId, targetId }: Ends, context: StepContext): Promise<Ends> {
-  const [source, target] = await Promise.all([presentPrimary(sourceId, context), presentPrimary(targetId, context)])
-  return { sourceId: source, targetId: target }
+async function presentEnds(step: MoveSlotsStep, context: StepContext): Promise<Ends> {
+  const [sourceId, targetId] = await Promise.all([
+    presentPrimary(step.sourceId, context),
+    presentPrimary(step.targetId, context),
+  ])
+  return {
+    sourceId: (sourceId === targetId && (await successorOfSource(step, targetId, context))) || sourceId,
+    targetId,
+  }
+}
+
+/** A source that returns after a failover may follow the target, as on Valkey, although its replica still has slots to give. */
+async function successorOfSource(
+  { sourceId, ranges }: MoveSlotsStep,
+  targetId: string,
+  { nodes }: StepContext,
+): Promise<string | undefined> {
+  const wanted = new Set(slotsOf(ranges))
+  const replicaIds = nodes.members.filter(({ primaryId }) => primaryId === sourceId).map(({ nodeId }) => nodeId)
+  const { lines } = await (await nodes.get(targetId)).view()
+  return lines.find(
+    ({ nodeId, slotRanges }) =>
+      nodeId !== targetId && replicaIds.includes(nodeId) && slotsOf(slotRanges).some((slot) => wanted.has(slot)),
+  )?.nodeId
 }
 
 /** Why a half-moved slot can't be moved on, although all of it can go back. */

@@ -4,6 +4,7 @@ import type { Step, StepKind, StepOf } from '../plan/step.ts'
 import { afterLoading } from './after-loading.ts'
 import { copyFunctions } from './copy-functions.ts'
 import { failover } from './failover.ts'
+import { importCluster } from './import-cluster.ts'
 import { importKeys } from './import-keys.ts'
 import { importLive } from './import-live.ts'
 import { agreed, forget, freshNodes, joined, meet, replicate, reset, setEpoch, shutdown } from './membership.ts'
@@ -40,6 +41,7 @@ const SPECS: { readonly [K in StepKind]: StepSpec<StepOf<K>> } = {
   'node-timeout': nodeTimeout,
   'import-keys': importKeys,
   'import-live': importLive,
+  'import-cluster': importCluster,
   'restore-keys': restoreKeys,
   failover,
   restart,

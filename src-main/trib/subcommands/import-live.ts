@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { formatAddress } from '../../shared/address.ts'
-import type { Message } from '../../shared/message.ts'
 import {
   carryOut,
   refuseUnhealthy,
@@ -11,16 +10,17 @@ import {
 } from '../change/change.ts'
 import { findSource, type WantedSource } from '../import/live/find-source.ts'
 import { lookAtSource, overwriteQuestion } from '../import/describe-source.ts'
-import { infoOf } from '../import/live/info-of.ts'
 import { LiveSource } from '../import/live/live-source.ts'
-import { mayLock } from '../import/live/source-lock.ts'
+import { lockWarning } from '../import/live/lock-warning.ts'
 import { importMessages } from '../messages/import.ts'
 import type { ImportLiveStep } from '../plan/step.ts'
-import type { TribNode } from '../trib-node.ts'
+import { importCluster, isClusterSource, refusePattern } from './import-cluster.ts'
 
 export interface ImportLiveRequest extends ChangeRequest {
   readonly source: WantedSource
   readonly replace?: boolean | undefined
+  /** Only for a cluster. */
+  readonly pattern?: string | undefined
 }
 
 /**
@@ -38,6 +38,10 @@ export function importLiveFrom(request: ImportLiveRequest): Promise<ChangeOutcom
     request,
     async (view) => {
       refuseUnhealthy(view, request, 'importing')
+      const { address, db, isSentinel, name } = request.source
+      if (isSentinel || name !== undefined) refusePattern(request)
+      else if (await isClusterSource(address, request))
+        return importCluster({ ...request, address, db, isLive: true }, view, request)
       const access = { servers: sourceAccess, sentinels: sentinelAccess }
       const source = await findSource(request.source, access)
       if (source.sentinels !== undefined)
@@ -66,11 +70,4 @@ export function importLiveFrom(request: ImportLiveRequest): Promise<ChangeOutcom
     },
     'import',
   )
-}
-
-/** What the switch-over will do to the source, or can't do. @throws ConnectFailure */
-async function lockWarning(source: TribNode): Promise<Message | undefined> {
-  if (!(await mayLock(source))) return importMessages.willNotLock(source.name)
-  const configFile = (await infoOf(source, 'server')).get('config_file') ?? ''
-  return configFile === '' ? undefined : importMessages.rewritesConfig(source.name)
 }

@@ -9,17 +9,22 @@ import {
   type ChangeRequest,
 } from '../change/change.ts'
 import { lookAtSource, overwriteQuestion } from '../import/describe-source.ts'
+import { importMessages } from '../messages/import.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
+import { TribRefusal } from '../refusal.ts'
+import { importCluster, isClusterSource } from './import-cluster.ts'
 
 export interface ImportRequest extends ChangeRequest {
   readonly source: NodeAddress
   readonly db?: number | undefined
   readonly copy?: boolean | undefined
   readonly replace?: boolean | undefined
+  /** Only for a cluster. */
+  readonly pattern?: string | undefined
 }
 
 /**
- * Imports a standalone server's keys into the cluster. Without `copy`, they leave the source.
+ * Imports a standalone server's keys into the cluster. Without `copy`, they leave the source. Those of another cluster are only copied.
  * @throws TribRefusal
  */
 export function importKeysFrom(request: ImportRequest): Promise<ChangeOutcome> {
@@ -30,6 +35,11 @@ export function importKeysFrom(request: ImportRequest): Promise<ChangeOutcome> {
     async (view) => {
       refuseUnhealthy(view, request, 'importing')
       onEvent({ kind: 'step', text: 'Connecting to the source Redis instance' })
+      if (await isClusterSource(source, request)) {
+        if (request.copy !== true)
+          throw new TribRefusal('BAD_ARGUMENT', [importMessages.sourceIsClusterNode, importMessages.copyFromCluster])
+        return importCluster({ ...request, address: source, db: request.db ?? 0, isLive: false }, view, request)
+      }
       const movedKeysPath = join(request.journalFolder, `import-${randomBytes(8).toString('hex')}.keys`)
       const step: ImportKeysStep = {
         do: 'import-keys',

@@ -1,4 +1,5 @@
 import type { App } from '../app-state.svelte.ts'
+import { KEY_PAGES } from '../../features/keys/keys.svelte.ts'
 import { METRIC_PAGES } from '../../features/metrics/metrics.svelte.ts'
 import type { PaletteCommand } from './palette-command.ts'
 import { startTour, turnTour } from '../../features/learn/tour-actions.ts'
@@ -9,7 +10,7 @@ export function dataCommands({ messages, layout, keys, metrics }: App): PaletteC
     tabs,
     app: { colon },
   } = messages
-  const keyPages = (['browse', 'sizes', 'bulk'] as const).map((page): PaletteCommand => ({
+  const keyPages = KEY_PAGES.map((page): PaletteCommand => ({
     name: `${tabs.keys}${colon}${messages.keys.pages[page]}`,
     icon: 'list',
     isAside: true,

@@ -7,6 +7,8 @@
   import { KEY_PAGES } from './keys.svelte.ts'
   import BulkDialogs from './bulk/BulkDialogs.svelte'
   import BulkPage from './bulk/BulkPage.svelte'
+  import ComparePage from './compare/ComparePage.svelte'
+  import RdbPage from './sizes/RdbPage.svelte'
   import SizesPage from './sizes/SizesPage.svelte'
   import BrowsePage from './BrowsePage.svelte'
   import KeyspaceMenu from './KeyspaceMenu.svelte'
@@ -52,10 +54,14 @@
           title={groups.length === 0 ? text.noGroups : text.chooseGroup}
           hint={groups.length === 0 ? '' : text.chooseGroupHint}
         />
+      {:else if keys.page === 'sizes' && app.rdbFiles.isShown}
+        <RdbPage />
       {:else if keys.page === 'sizes'}
         <SizesPage connection={shown} />
       {:else if keys.page === 'bulk'}
         <BulkPage connection={shown} />
+      {:else if keys.page === 'compare'}
+        <ComparePage {connection} />
       {:else}
         <BrowsePage connection={shown} />
       {/if}

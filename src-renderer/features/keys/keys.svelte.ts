@@ -5,7 +5,7 @@ import { KeyResults } from './key-results.svelte.ts'
 import { recall, remember } from '../../app/remembered.ts'
 import type { FeatureContext } from '../../app/feature-context.ts'
 
-export const KEY_PAGES = ['browse', 'sizes', 'bulk'] as const
+export const KEY_PAGES = ['browse', 'sizes', 'bulk', 'compare'] as const
 export const ARRANGEMENTS = ['tree', 'flat'] as const
 export const ALL_KEYS: KeyFilter = { pattern: '' }
 

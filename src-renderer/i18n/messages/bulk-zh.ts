@@ -50,6 +50,7 @@ export const bulkZh: Translations['bulk'] = {
   onWrongNode: '它所在的节点不负责它的槽，因此无法读取',
   dumpRefused: '这种类型的值只能以 DUMP 的形式传送，而目标拒绝了它：目标版本较旧、种类不同，或数据已损坏',
   fieldsTooLate: '目标耗时太久，其字段会过期得太晚',
+  notSaved: '无法先保存目标上的值。',
   exists: '已存在同名的键',
   draftForbidden: '它的值需要先在别处构建，而此用户既不能写入 slotscope:draft:*，也不能写入以此键名开头的键',
   missedByScan: '扫描时没有遇到它，可能是之后写入的',

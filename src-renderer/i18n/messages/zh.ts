@@ -3,6 +3,8 @@ import type { Message } from '../../../src-main/shared/message.ts'
 import { backupZh } from './backup-zh.ts'
 import { bulkZh } from './bulk-zh.ts'
 import { clientZh } from './client-zh.ts'
+import { compareZh } from './compare-zh.ts'
+import { rdbZh } from './rdb-zh.ts'
 import { deployZh } from './deploy-zh.ts'
 import { drillZh } from './drill-zh.ts'
 import { fileZh } from './file-zh.ts'
@@ -43,6 +45,8 @@ export const MESSAGES_ZH: Translations = {
   backup: backupZh,
   bulk: bulkZh,
   client: clientZh,
+  compare: compareZh,
+  rdb: rdbZh,
   deploy: deployZh,
   drill: drillZh,
   file: fileZh,

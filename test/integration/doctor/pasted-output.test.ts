@@ -77,9 +77,13 @@ for (const kind of variants(ALL_REAL_KINDS, 'redis-6.2', 'valkey-9'))
       )
       expect(layoutOf(first)).toEqual(layoutOf(live))
       // Some of Redis 6.2's settings get their later names.
-      const settings = [...live.config!].filter(([name]) => !/ziplist|^lua-time-limit$|^slaveof$/.test(name))
+      const settings = [...live.config!].filter(([name]) => !/ziplist|_cpulist$|^lua-time-limit$|^slaveof$/.test(name))
       expect(Object.fromEntries(first.config!)).toMatchObject(Object.fromEntries(settings))
-      expect(first.config!.size).toBe(live.config!.size)
+      // Newer servers list the settings for CPUs under both of their names.
+      const names = new Set(
+        [...live.config!.keys()].map((name) => (name.endsWith('_cpulist') ? name.replaceAll('_', '-') : name)),
+      )
+      expect(first.config!.size).toBe(names.size)
       expect(first.users).toEqual(live.users)
       expect(first.info!.get('run_id')).toBe(live.info!.get('run_id'))
       expect([first.earlier, first.slowCommands!.length, first.clients!.length]).toEqual([undefined, 3, 1])

@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest'
 import { keySlot } from '../../../src-main/shared/key-slot.ts'
 import { rangesHave } from '../../../src-main/shared/slots.ts'
-import { allocateSlots } from '../../../src-main/trib/plan/allocate-slots.ts'
+import { allocateSlots } from '../../../src-main/shared/slots.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { startNode, type ServerKind, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../tools/support/server-kinds.ts'

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { createServer } from 'node:tls'
 import { Cluster, Redis } from 'ioredis'
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { iamToken } from '../../../src-main/profiles/login/aws-iam.ts'
 import { passwordOfCommand } from '../../../src-main/profiles/login/password-command.ts'
 import { ProfileStore } from '../../../src-main/profiles/profile-store.ts'
@@ -24,8 +24,9 @@ const KEY_COUNT = 2000
 let home: string
 beforeEach(() => {
   home = mkdtempSync(join(tmpdir(), 'slotscope-login-'))
+  // Registered first, so it runs after whatever a test has to stop.
+  onTestFinished(() => rmSync(home, { recursive: true, force: true }))
 })
-afterEach(() => rmSync(home, { recursive: true, force: true }))
 
 function everythingIn(folder: string): string {
   return readdirSync(folder, { recursive: true, withFileTypes: true })

@@ -7,6 +7,7 @@ import { hundred } from './hundred.ts'
 import { keys } from './keys.ts'
 import { launch } from './launch.ts'
 import { memory } from './memory.ts'
+import { migrate } from './migrate.ts'
 import { moves } from './moves.ts'
 import { path } from './path.ts'
 import { proxy } from './proxy.ts'
@@ -33,6 +34,7 @@ const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void
   launch,
   cli,
   moves,
+  migrate,
   proxy,
   drills,
   'write-loss': writeLoss,

@@ -33,8 +33,9 @@ write_launcher() {
   machine=$(uname -m)
   local loader
   loader=$(find "$root" -name 'ld-linux*.so.*' | head -n 1)
-  printf '#!/bin/sh\nexec "%s" --library-path "%s" "%s" "$@"\n' "$loader" "$root/usr/lib/$machine-linux-gnu" "$root/usr/bin/$program" >"$launcher"
-  chmod +x "$launcher"
+  printf '#!/bin/sh\nexec "%s" --library-path "%s" "%s" "$@"\n' "$loader" "$root/usr/lib/$machine-linux-gnu" "$root/usr/bin/$program" >"$launcher.new"
+  chmod +x "$launcher.new"
+  mv "$launcher.new" "$launcher"
 }
 
 for kind in "$@"; do
@@ -52,8 +53,9 @@ for kind in "$@"; do
     mkdir "$servers/$kind"
     for package in "$archives"/*.deb; do dpkg -x "$package" "$servers/$kind"; done
     rm -f "$archives"/*.deb
-    write_launcher "$servers/$kind" "$program-server" "$servers/bin/$kind-server"
-    write_launcher "$servers/$kind" "$program-cli" "$servers/bin/$kind-cli"
   fi
+  for tool in server cli benchmark check-aof check-rdb; do
+    write_launcher "$servers/$kind" "$program-$tool" "$servers/bin/$kind-$tool"
+  done
   "$servers/bin/$kind-server" --version
 done

@@ -74,12 +74,12 @@ export interface Running {
 export function start(
   program: string,
   args: readonly string[],
-  opts: { cwd?: string; env?: Record<string, string> } = {},
+  opts: { cwd?: string; env?: Record<string, string>; takesInput?: boolean } = {},
 ): Running {
   const child = spawn(program, args, {
     cwd: opts.cwd ?? ROOT,
     env: { ...process.env, ...opts.env },
-    stdio: ['ignore', 'pipe', 'pipe'],
+    stdio: [opts.takesInput === true ? 'pipe' : 'ignore', 'pipe', 'pipe'],
   })
   let output = ''
   const ended = new Promise<number | null>((resolve) => child.on('close', resolve))

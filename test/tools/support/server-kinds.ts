@@ -9,6 +9,9 @@ export const ALL_REAL_KINDS = [...REAL_KINDS, ...CONDA_KINDS] as const
 export type RealKind = (typeof ALL_REAL_KINDS)[number]
 export type ServerKind = 'slotscope' | RealKind
 
+/** The version that the built-in node states, and whose answers it is compared with. */
+export const REFERENCE_KIND = 'redis-8' satisfies RealKind
+
 /** How a test names them. */
 export const KIND_NAMES: Readonly<Record<ServerKind, string>> = {
   slotscope: 'embedded nodes',
@@ -34,6 +37,11 @@ export function installedProgram(environment: string, program = environment): st
 /** The program that serves. */
 export function serverProgram(kind: RealKind): string {
   return kind === 'redis-server' ? kind : join(FOLDER, `${kind}-server`)
+}
+
+/** A program that comes with the server of `REFERENCE_KIND`, by its usual name, such as `redis-check-rdb`. */
+export function referenceProgram(name: string): string {
+  return join(FOLDER, name.replace(/^redis/, REFERENCE_KIND))
 }
 
 /** The server's own redis-cli or valkey-cli; embedded nodes are asked with the machine's. */

@@ -4,7 +4,7 @@ import { failureDomain } from '../../../src-main/doctor/rules/placement/failure-
 import type { Snapshot } from '../../../src-main/doctor/snapshot.ts'
 import { whatIf } from '../../../src-main/doctor/what-if.ts'
 import { english } from '../../../src-main/shared/message.ts'
-import { allocateSlots } from '../../../src-main/trib/plan/allocate-slots.ts'
+import { allocateSlots } from '../../../src-main/shared/slots.ts'
 import { fields, findingsOf, server, snapshot } from '../../tools/support/snapshots.ts'
 
 /** A word for each shard and a letter for each node's host, the primary first. A capital is down. Ports are 10, 11, … 20, 21, … */

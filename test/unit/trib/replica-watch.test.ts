@@ -16,7 +16,8 @@ async function replicatedAfter(
 ): Promise<number> {
   const lines = [{ nodeId: 'r', flags: new Set(), slotRanges: [], ...known }]
   const node = (nodeId: string, info: () => string) => ({
-    view: () => Promise.resolve({ myself: { nodeId, primaryId: nodeId === 'r' ? 'p' : undefined }, lines }),
+    view: () =>
+      Promise.resolve({ myself: { nodeId, ...(nodeId === 'r' && { role: 'replica', primaryId: 'p' }) }, lines }),
     send: () => Promise.resolve({ type: 'bulk', bytes: `master_replid:1 ${info()}`.replaceAll(' ', '\r\n') }),
   })
   let link = ''
@@ -38,6 +39,7 @@ it.each([
   ['lost its link', [UP, down(1)], 7],
   ['synced for the first time and lost its link between two looks', [NEVER, down(0)], 7],
   ['came back and lost its link again between two looks', [down(90), down(0)], 7],
+  ['is promoted between its two answers', [UP, 'role:master'], -1],
   ['never had a link', [NEVER, NEVER], Infinity],
   ['has been without a link from the start', [down(90), down(90), down(91)], Infinity],
 ])('a replica that %s', async (_, links, offset) => expect(await replicatedAfter(links)).toBe(offset))

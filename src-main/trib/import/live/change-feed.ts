@@ -1,5 +1,6 @@
 import type { Bytes } from '../../../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../../resp/reply-value.ts'
+import { fieldMap } from '../../../client/commands/key-spec.ts'
 import { infoFields } from '../../../client/replies/info.ts'
 import { type NodeAddress, formatAddress } from '../../../shared/address.ts'
 import { NodeConnection } from '../../../client/node-connection.ts'
@@ -72,6 +73,16 @@ export class ChangeFeed {
 
   get waitingCount(): number {
     return this.keys.size
+  }
+
+  /** Whether `take` would not list all that has changed. */
+  get hasGap(): boolean {
+    return this.isFlushed || this.isCut
+  }
+
+  /** Catches up, too. Every user may send HELLO. @throws ConnectFailure */
+  async isAtPrimary(): Promise<boolean> {
+    return replyBytes(fieldMap(await this.connection.send(['HELLO', '3'])).get('role')) === 'master'
   }
 
   /** Everything that was told since the last call. */

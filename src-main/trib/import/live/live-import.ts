@@ -278,7 +278,7 @@ export class LiveImport {
     const before = this.silentCalls
     this.silentCalls = await countSilentCalls(this.source.node)
     this.needsLook = before?.swaps !== this.silentCalls?.swaps || (await this.cluster.hasChanged())
-    await this.libraries.follow(this.source.node, 'changed')
+    await this.libraries.follow([this.source.node], 'changed')
     // Keys that the cluster had may be gone there by now.
     return [...this.copier.taken, ...(before?.streams === this.silentCalls?.streams ? [] : this.copier.streams)]
   }
@@ -292,7 +292,7 @@ export class LiveImport {
     await context.verification?.watchServer(source.node)
     await this.refuseEmptied()
     await saveDifferingCopies({ source, cluster: this.cluster, record: this.record, context })
-    await this.libraries.follow(source.node, 'always')
+    await this.libraries.follow([source.node], 'always')
     const keyCount = await source.node.databaseSize()
     context.onEvent({ kind: 'step', text: `Copying ${keyCount} keys from DB ${this.step.source.db} of ${source.name}` })
     if (keyCount > MAX_KEYS)

@@ -37,9 +37,9 @@ export class LiveLibraries {
    * @param when changed: only if the source has other libraries than at the last call
    * @throws TribRefusal, ConnectFailure
    */
-  async follow(source: TribNode, when: 'always' | 'changed'): Promise<void> {
+  async follow(sources: readonly TribNode[], when: 'always' | 'changed'): Promise<void> {
     const { record, context, replace, last } = this
-    const wanted = await listLibraries(source)
+    const wanted = await librariesOfAny(sources)
     if ('refusal' in wanted) {
       // The user was warned of this when the import was planned.
       this.areAllCopied = wanted.isUnsupported
@@ -127,4 +127,12 @@ export class LiveLibraries {
       text: importMessages.libraryChanged(name, folder),
     })
   }
+}
+
+/** The primaries of a cluster don't share their libraries by themselves. */
+async function librariesOfAny(nodes: readonly TribNode[]): ReturnType<typeof listLibraries> {
+  const lists = await Promise.all(nodes.map(listLibraries))
+  return (
+    lists.find((each) => 'refusal' in each) ?? new Map(lists.flatMap((each) => ('refusal' in each ? [] : [...each])))
+  )
 }

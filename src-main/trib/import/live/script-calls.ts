@@ -10,7 +10,7 @@ import { infoOf } from './info-of.ts'
 const QUIET_MS = 2000
 
 /** How many scripts a server has run, if they can write although it is locked, as before Redis 7.0. Otherwise 0. @throws ConnectFailure */
-async function unstoppedScripts(source: TribNode): Promise<number> {
+export async function unstoppedScripts(source: TribNode): Promise<number> {
   if (((await serverFacts(source)).redisVersion ?? Infinity) >= 7_000_000) return 0
   const stats = await infoOf(source, 'commandstats')
   return callsIn(stats.get('cmdstat_eval')) + callsIn(stats.get('cmdstat_evalsha'))

@@ -8,6 +8,11 @@ import type { TribNode } from '../../trib-node.ts'
  */
 const ON_STREAMS = /^cmdstat_(?!(xadd|xdel|xtrim|xlen|xrange|xrevrange|xread|xpending|xinfo(\|\w+)?)$)x/
 
+/** @param command as INFO commandstats names it, without the prefix */
+export function changesStreamsSilently(command: string): boolean {
+  return ON_STREAMS.test(`cmdstat_${command}`)
+}
+
 /** How often they were called. Compared with an earlier count, it shows whether anything may have changed silently. */
 export interface SilentCalls {
   readonly streams: string

@@ -26,6 +26,7 @@ import {
 } from './source-lock.ts'
 
 type Purpose = 'resume' | 'rollback'
+type SourceKind = 'server' | 'cluster'
 
 /** Gives all servers their old settings back, so that they take writes again. @throws TribRefusal that names those that can't be reached */
 export function unlockSource(
@@ -33,13 +34,15 @@ export function unlockSource(
   purpose: Purpose,
   access: NodeAccess,
   context: StepContext,
+  kind: SourceKind = 'server',
 ): Promise<void> {
-  return new Unlocking(record, purpose, access, context).all()
+  return new Unlocking(record, purpose, access, context, kind).all()
 }
 
 class Unlocking {
   readonly #record: CopyRecord
   readonly #purpose: Purpose
+  readonly #kind: SourceKind
   readonly #access: NodeAccess
   readonly #context: StepContext
   readonly #stillLocked: string[] = []
@@ -47,7 +50,8 @@ class Unlocking {
   /** Who has answered, by the recorded address. */
   readonly #marks = new Map<string, ServerMark>()
 
-  constructor(record: CopyRecord, purpose: Purpose, access: NodeAccess, context: StepContext) {
+  constructor(record: CopyRecord, purpose: Purpose, access: NodeAccess, context: StepContext, kind: SourceKind) {
+    this.#kind = kind
     this.#record = record
     this.#purpose = purpose
     this.#access = access
@@ -77,7 +81,8 @@ class Unlocking {
 
   async #unlock(node: TribNode, mark: ServerMark, settings: readonly OldSetting[]): Promise<void> {
     const wasKept = this.#record.isSwitched || settings.some(({ isKept }) => isKept)
-    if (await isClusterNode(node)) return this.#warn(importMessages.clusterNodeNow(node.name))
+    if (this.#kind === 'server' && (await isClusterNode(node)))
+      return this.#warn(importMessages.clusterNodeNow(node.name))
     if (await hasForeignSetting(node, settings))
       return this.#warn(importMessages.foreignSetting(node.name, MIN_REPLICAS))
     if (await mayBeAnother(node, mark, settings)) {

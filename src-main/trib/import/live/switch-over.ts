@@ -135,7 +135,7 @@ async function copyLast(
     await copier.copy([...new Set([...keys, ...silent])], { isTold: true })
     silent = []
   }
-  await libraries.follow(source.node, 'always')
+  await libraries.follow([source.node], 'always')
   const [inSource, ...counts] = await Promise.all([
     countLastingKeys(source.node, db),
     ...(await cluster.nodes()).map((owner) => countLastingKeys(owner, 0)),

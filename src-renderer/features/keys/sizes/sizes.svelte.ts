@@ -4,8 +4,7 @@ import type { SizeReport, SizeTable } from '../../../../src-main/contract/sizes.
 import { saveTextFile } from '../../../ui/save-text-file.ts'
 import { type KeyspaceAddress, keyspaceId } from '../../connect/connections.svelte.ts'
 import type { FeatureContext } from '../../../app/feature-context.ts'
-
-const REFRESH_MS = 500
+import { PolledReport } from '../polled-report.svelte.ts'
 
 /** The survey of the chosen keyspace's keys, which two pages show. */
 export class Sizes {
@@ -13,33 +12,32 @@ export class Sizes {
   filter = $state.raw<KeyFilter>({ pattern: '' })
   oneIn = $state(1)
   depth = $state(1)
-  report = $state.raw<SizeReport | undefined>(undefined)
+  readonly #report = new PolledReport<SizeReport>()
   readonly #around: FeatureContext
   #keyspaceId: string | undefined
-  #timer: ReturnType<typeof setTimeout> | undefined
-  /** An answer only counts if nothing has been asked since. */
-  #askedCount = 0
 
   constructor(around: FeatureContext) {
     this.#around = around
+  }
+
+  get report(): SizeReport | undefined {
+    return this.#report.value
   }
 
   /** Keeps the report fresh. @returns what ends that; the survey goes on */
   watch(connectionId: string): () => void {
     const id = keyspaceId(this.#addressOf(connectionId))
     if (this.#keyspaceId !== id) {
-      this.report = undefined
+      this.#report.value = undefined
       this.filter = { pattern: '' }
     }
     this.#keyspaceId = id
-    void this.#refresh(connectionId)
-    return () => void this.#interrupt()
+    return this.#report.watch(() => this.#around.bridge.call('sizes.report', this.#addressOf(connectionId)))
   }
 
   /** @param mayTouch ask for lengths even where that counts as a use of the key */
   async start(connectionId: string, mayTouch = false): Promise<void> {
     const { bridge, notices, settings } = this.#around
-    const asked = this.#interrupt()
     const result = await bridge.call('sizes.start', {
       ...this.#addressOf(connectionId),
       filter: this.filter,
@@ -50,7 +48,7 @@ export class Sizes {
       separator: settings.separator,
     })
     if (!result.ok) notices.fail(result)
-    if (asked === this.#askedCount) await this.#refresh(connectionId)
+    await this.#report.refresh()
   }
 
   async stop(connectionId: string): Promise<void> {
@@ -71,20 +69,6 @@ export class Sizes {
 
   #addressOf(connectionId: string): KeyspaceAddress {
     return this.#around.connections.addressOf(connectionId)
-  }
-
-  #interrupt(): number {
-    clearTimeout(this.#timer)
-    return ++this.#askedCount
-  }
-
-  /** A call fails while the link or the connection is down, which the window shows elsewhere. */
-  async #refresh(connectionId: string): Promise<void> {
-    const asked = this.#interrupt()
-    const result = await this.#around.bridge.call('sizes.report', this.#addressOf(connectionId))
-    if (asked !== this.#askedCount) return
-    if (result.ok) this.report = result.value ?? undefined
-    if (this.report?.state === 'running') this.#timer = setTimeout(() => void this.#refresh(connectionId), REFRESH_MS)
   }
 }
 

@@ -2,7 +2,7 @@ const keys = (count: string) => (count === '1' ? '1 key' : `${count} keys`)
 
 export const keysEn = {
   keys: {
-    pages: { browse: 'Browse', sizes: 'Big and hot keys', bulk: 'Bulk work' },
+    pages: { browse: 'Browse', sizes: 'Big and hot keys', bulk: 'Bulk work', compare: 'Compare' },
     filter: {
       pattern: 'Name or pattern',
       patternExample: 'A name, or a pattern such as user:*',

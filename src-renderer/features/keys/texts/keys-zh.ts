@@ -2,7 +2,7 @@ import type { keysEn } from './keys-en.ts'
 
 export const keysZh: typeof keysEn = {
   keys: {
-    pages: { browse: '浏览', sizes: '大键与热键', bulk: '批量操作' },
+    pages: { browse: '浏览', sizes: '大键与热键', bulk: '批量操作', compare: '比较' },
     filter: {
       pattern: '键名或模式',
       patternExample: '键名，或 user:* 这样的模式',

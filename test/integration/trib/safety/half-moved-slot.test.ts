@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { untilClusterOk } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
+import { untilFlagged } from '../../doctor/incident-cluster.ts'
 import { slotsAt, threePrimaries } from './filled-cluster.ts'
 import { expectSuccess } from './move-lab.ts'
 
@@ -83,6 +84,7 @@ describe.skipIf(isKindMissing('valkey-9', 'a slot that is half moved'))('a Valke
       code: 1,
       stderr: expect.stringContaining('it would take that slot when it returns'),
     })
+    await untilFlagged(cluster.nodes.slice(0, 3), cluster.nodes[3]!)
     expectSuccess(await cluster.trib('forget', cluster.address(0), cluster.ids[3]!, '--yes'))
     expectSuccess(await reshard())
   })

@@ -257,6 +257,14 @@ describe.skipIf((['redis-8.8', 'redis-8.6', 'redis-7.4'] as const).some((kind) =
       })
     })
 
+    it('gives its keys to built-in nodes, which read its format', async () => {
+      const builtIn = await TribCluster.start('slotscope', { primaries: 1 })
+      onTestFinished(() => builtIn.stop())
+      await owner.call('set', 'b', 'value')
+      const { code, stderr } = await builtIn.trib('restore', builtIn.address(0), await backUp())
+      expect([code, stderr, await builtIn.nodes[0]!.call('get', 'b')]).toEqual([0, '', 'value'])
+    })
+
     describe('refuses before anything changes', () => {
       const total = async (nodes: readonly TestNode[]): Promise<number> =>
         (await Promise.all(nodes.map((node) => node.call('dbsize')))).reduce<number>(
@@ -264,8 +272,8 @@ describe.skipIf((['redis-8.8', 'redis-8.6', 'redis-7.4'] as const).some((kind) =
           0,
         )
 
-      it.each(['redis-7.4', 'slotscope'] as const)('to give its keys to %s, also in a dry run', async (kind) => {
-        const older = await TribCluster.start(kind, { primaries: 1 })
+      it('to give its keys to Redis 7.4, also in a dry run', async () => {
+        const older = await TribCluster.start('redis-7.4', { primaries: 1 })
         onTestFinished(() => older.stop())
         for (const node of [owner, source]) await node.call('set', 'b', 'value')
         await source.call('function', 'load', library('mine', 1))

@@ -24,7 +24,10 @@ const importKeys = (own: Partial<ImportRequest> = {}) => {
     ...own,
   })
 }
-const REFUSED = { code: 'BAD_ARGUMENT', lines: ['[ERR] The source node should not be a cluster node.'] }
+const REFUSED = {
+  code: 'BAD_ARGUMENT',
+  lines: ['[ERR] The source node should not be a cluster node.', expect.stringContaining('--copy or --live')],
+}
 
 describe('trib import', () => {
   it.each([

@@ -2,7 +2,7 @@ import fs, { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { findJournal, Journal, listJournals, newOperationId } from '../../../../src-main/trib/operation/journal.ts'
 import { lockNodes } from '../../../../src-main/trib/operation/node-locks.ts'
 import { DEFAULT_MOVE_SETTINGS } from '../../../../src-main/trib/mover/move-settings.ts'
@@ -18,8 +18,9 @@ const PLAN: OperationPlan = {
 let folder: string
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'slotscope-journal-'))
+  // Registered first, so it runs after whatever a test has to stop.
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 describe('the journal of an operation', () => {
   it('has each line on the disk before it goes on, and says when it ended', () => {

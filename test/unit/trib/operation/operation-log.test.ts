@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { OperationLog, readOperationLog } from '../../../../src-main/trib/operation/operation-log.ts'
 import { inEnglish } from '../../../tools/support/in-english.ts'
 
@@ -10,8 +10,9 @@ let complaints: string[]
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'slotscope-log-'))
   complaints = []
+  // Registered first, so it runs after whatever a test has to stop.
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const open = (): OperationLog => new OperationLog(folder, 'fix-1', (text) => complaints.push(inEnglish(text)))
 const texts = (): string[] =>

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { allocateSlots } from '../../../../src-main/trib/plan/allocate-slots.ts'
+import { allocateSlots } from '../../../../src-main/shared/slots.ts'
 import { planCreate, refuseCreate } from '../../../../src-main/trib/plan/create-plan.ts'
 import type { PlanNode } from '../../../../src-main/trib/plan/plan-node.ts'
 

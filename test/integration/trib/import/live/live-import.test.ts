@@ -167,9 +167,9 @@ describe('a source that cannot be followed', () => {
     expect(existsSync(`${journalFolder}/locks`)).toBe(false)
   })
 
-  it('is refused if it is a node of a cluster', async () => {
+  it('is refused if it says that it is a node of a cluster, but lists none', async () => {
     source.info = 'cluster_enabled:1'
-    await expect(importLive()).rejects.toMatchObject({ lines: ['[ERR] The source node should not be a cluster node.'] })
+    await expect(importLive()).rejects.toMatchObject({ code: 'NOT_A_CLUSTER' })
   })
 
   it('is refused if it is to be a sentinel and is none', async () => {

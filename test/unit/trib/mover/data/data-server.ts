@@ -64,7 +64,8 @@ export class DataServer {
       clock: this.clock,
       databases: [this.db],
       random: new SeededRandom(port),
-      stats: { lazilyFreedValues: 0, countLookups: () => undefined },
+      migrationTargets: { keysUnderWay: new Map() },
+      stats: { lazilyFreedValues: 0, expiredFields: 0, countLookups: () => undefined },
       config: { get: () => '512' },
       debugSwitches: {},
       blockedClients: { touched: () => undefined },
@@ -73,7 +74,7 @@ export class DataServer {
       outputLimits: { hardBytes: () => Infinity },
     }
     this.context = {
-      client: {},
+      client: { lastCommand: '' },
       node,
       reply: this.reply,
       db: this.db,

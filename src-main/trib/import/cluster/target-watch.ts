@@ -1,0 +1,58 @@
+import { ask } from '../../../keys/bulk/ask.ts'
+import { type SourceState, stateAt, wipesBetween } from '../../../keys/bulk/source-state.ts'
+import { replyBytes } from '../../../resp/reply-value.ts'
+import { formatAddress } from '../../../shared/address.ts'
+import type { ClusterConnections } from '../../../topology/connections/cluster-connections.ts'
+import { PrimaryCheck } from '../../../topology/connections/primary-check.ts'
+
+const REPLICATION_TIMEOUT_MS = 2000
+
+/** Tells whether a cluster may have lost keys that it was given. */
+export class TargetWatch {
+  readonly #cluster: ClusterConnections
+  readonly #primaries: PrimaryCheck
+  readonly #states: readonly SourceState[]
+
+  private constructor(cluster: ClusterConnections, primaries: PrimaryCheck, states: readonly SourceState[]) {
+    this.#cluster = cluster
+    this.#primaries = primaries
+    this.#states = states
+  }
+
+  static async begin(cluster: ClusterConnections): Promise<TargetWatch> {
+    await cluster.refreshTopology()
+    const primaries = new PrimaryCheck(cluster)
+    await primaries.meetPrimaries()
+    const states = await Promise.all(cluster.primaries.map((node) => stateAt(cluster, node)))
+    return new TargetWatch(
+      cluster,
+      primaries,
+      states.filter((state) => state !== undefined),
+    )
+  }
+
+  /** Whether a primary was replaced, restarted or emptied, has joined, or has evicted keys although it may not. */
+  async isDisturbed(allowsEviction: boolean): Promise<boolean> {
+    const cluster = this.#cluster
+    if ((await this.#primaries.doubts()).length > 0) return true
+    const watchedIds = this.#primaries.nodes.map(({ nodeId }) => nodeId)
+    if (cluster.primaries.some(({ nodeId }) => !watchedIds.includes(nodeId))) return true
+    const losses = this.#states.map(async (before) => {
+      const now = await stateAt(cluster, before.node)
+      if (now === undefined || wipesBetween(before, now).length > 0) return true
+      return !allowsEviction && now.evictedCount !== before.evictedCount
+    })
+    return (await Promise.all(losses)).includes(true)
+  }
+
+  /** The primaries of which no replica confirms the last writes, although they have one. */
+  async unreplicated(): Promise<string[]> {
+    const cluster = this.#cluster
+    const names = cluster.primaries.map(async (node) => {
+      if (!cluster.nodes.some(({ shard, role }) => shard === node.shard && role === 'replica')) return []
+      const [count] = await ask(cluster, node, [['WAIT', '1', String(REPLICATION_TIMEOUT_MS)]])
+      return replyBytes(count) === '0' ? [formatAddress(node)] : []
+    })
+    return (await Promise.all(names)).flat()
+  }
+}

@@ -1,0 +1,147 @@
+import { randomUUID } from 'node:crypto'
+import { join } from 'node:path'
+import { readDatabases } from '../../topology/connections/databases.ts'
+import type { NodeAddress } from '../../shared/address.ts'
+import { formatCount, formatDecimalBytes } from '../../shared/format.ts'
+import type { Message } from '../../shared/message.ts'
+import { KeyOwners } from '../backup/key-owners.ts'
+import { announceLibraries } from '../carry-libraries.ts'
+import { carryOut, type ChangeOutcome, type ChangeRequest } from '../change/change.ts'
+import type { ClusterView } from '../cluster-view.ts'
+import { librariesToCarry } from '../function-libraries.ts'
+import { type ImportSide, openSide } from '../import/cluster/open-side.ts'
+import { withPrimaries } from '../import/cluster/source-nodes.ts'
+import { ClusterSurvey } from '../import/cluster/survey.ts'
+import { overwriteQuestion, warnOfSettings } from '../import/describe-source.ts'
+import { logInAtSource } from '../import/import-source.ts'
+import { ChangeFeed } from '../import/live/change-feed.ts'
+import { isClusterNode } from '../import/refuse-cluster-node.ts'
+import { importMessages } from '../messages/import.ts'
+import { DEFAULT_MOVE_SETTINGS } from '../mover/move-settings.ts'
+import type { ImportClusterStep } from '../plan/step.ts'
+import { TribRefusal } from '../refusal.ts'
+import { durationText } from '../transcript/lines.ts'
+import type { TribNode } from '../trib-node.ts'
+import { lockWarning } from '../import/live/lock-warning.ts'
+
+/** With the comparison, on a fast network. */
+const KEYS_PER_SECOND = { dumps: 30_000, commands: 12_000 }
+const OF_MIGRATE = ['batchKeys', 'migrateTimeoutMs', 'moveBigKeys'] as const
+const BYTES_PER_SECOND = 30_000_000
+
+export interface ClusterSource {
+  readonly address: NodeAddress
+  readonly db: number
+  /** As SCAN's MATCH takes it, written as `exactText` writes. */
+  readonly pattern?: string | undefined
+  readonly isLive: boolean
+  readonly replace?: boolean | undefined
+}
+
+/** @throws TribRefusal, also for a pattern with any other source; ConnectFailure */
+export async function isClusterSource(
+  address: NodeAddress,
+  request: ChangeRequest & Pick<ClusterSource, 'pattern'>,
+): Promise<boolean> {
+  const node = await logInAtSource({ ...address, db: 0 }, request.sourceAccess)
+  const isCluster = await isClusterNode(node).finally(() => node.close())
+  if (!isCluster) refusePattern(request)
+  return isCluster
+}
+
+/** @throws TribRefusal */
+export function refusePattern({ pattern }: Pick<ClusterSource, 'pattern'>): void {
+  if (pattern !== undefined) throw new TribRefusal('BAD_ARGUMENT', [importMessages.patternNeedsCluster])
+}
+
+/**
+ * Copies the keys of another cluster, which keeps them.
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function importCluster(
+  wanted: ClusterSource,
+  view: ClusterView,
+  request: ChangeRequest,
+): Promise<ChangeOutcome> {
+  const { address, db, pattern = '', isLive, replace = false } = wanted
+  const source = await openSide([address], db, request.sourceAccess ?? {})
+  const nodes = source.cluster.nodes.map(({ nodeId, host, port }) => ({ nodeId, host, port }))
+  const survey = await lookAtCluster(source, wanted, view, request).finally(() => source.close())
+  const draftId = randomUUID()
+  const step: ImportClusterStep = {
+    do: 'import-cluster',
+    nodes: [{ host: address.host, port: address.port }, ...nodes],
+    ...{ db, pattern, isLive, replace, draftId, keyCount: Math.round(survey.keyCount) },
+    recordPath: join(request.journalFolder, `import-${draftId}.copies`),
+  }
+  const question = overwriteQuestion(replace ? Math.round(survey.presentCount) : 0)
+  return carryOut(view, { kind: 'import', steps: [step], question }, request)
+}
+
+async function lookAtCluster(
+  source: ImportSide,
+  wanted: ClusterSource,
+  view: ClusterView,
+  request: ChangeRequest,
+): Promise<ClusterSurvey> {
+  const { onEvent, settings } = request
+  const warn = (text: Message | undefined): void => void (text !== undefined && onEvent({ kind: 'warning', text }))
+  if (view.loaded.some(({ myself }) => source.cluster.nodes.some(({ nodeId }) => nodeId === myself.nodeId)))
+    throw new TribRefusal('BAD_ARGUMENT', [importMessages.sameCluster(source.name)])
+  if (OF_MIGRATE.some((name) => (settings ?? DEFAULT_MOVE_SETTINGS)[name] !== DEFAULT_MOVE_SETTINGS[name]))
+    warn(importMessages.noMigrateOptions)
+  const others = (await readDatabases(source.cluster)).filled.map(({ db }) => db).filter((db) => db !== wanted.db)
+  if (others.length > 0) warn(importMessages.otherDatabases(others.join(', ')))
+  const owners = new KeyOwners(view.loaded)
+  const survey = new ClusterSurvey(owners, wanted.pattern ?? '')
+  await withPrimaries(source, async (primaries) => {
+    for (const primary of primaries) await survey.add(await primary.inDatabase(wanted.db))
+    const libraries = await Promise.all(primaries.map((node) => librariesToCarry(node, onEvent)))
+    await announceLibraries(new Map(libraries.flatMap((each) => [...each])), view, {
+      replace: wanted.replace === true,
+      onEvent,
+    })
+    await warnOfSettings(primaries[0]!, owners.nodes, onEvent)
+    if (wanted.isLive) warn(await liveWarning(primaries[0]!, source, wanted))
+  })
+  const { warnings, usesDumps } = await survey.limits(source)
+  for (const text of [...warnings, ...(await survey.refuseWithoutRoom(settings?.allowsEviction === true))]) warn(text)
+  if (survey.presentCount >= 1)
+    warn(
+      (wanted.replace === true ? importMessages.overwrites : importMessages.presentKeysCompared)(
+        Math.round(survey.presentCount),
+        source.name,
+      ),
+    )
+  tellEstimate(survey, usesDumps, request)
+  return survey
+}
+
+/** @throws TribRefusal for a server that can't tell its changes; ConnectFailure */
+async function liveWarning(
+  primary: TribNode,
+  source: ImportSide,
+  { pattern }: ClusterSource,
+): Promise<Message | undefined> {
+  ;(await ChangeFeed.open(primary.address, source.access)).close()
+  return pattern === undefined ? lockWarning(primary) : importMessages.patternIsNotLocked(source.name)
+}
+
+function tellEstimate(
+  { keyCount, sizeBytes }: ClusterSurvey,
+  usesDumps: boolean,
+  { onEvent, settings }: ChangeRequest,
+): void {
+  const keysPerSecond = Math.min(KEYS_PER_SECOND[usesDumps ? 'dumps' : 'commands'], settings?.keysPerSecond ?? Infinity)
+  const durationMs = 1000 * Math.max(1, keyCount / keysPerSecond, sizeBytes / BYTES_PER_SECOND)
+  onEvent({ kind: 'key-count', keyCount: Math.round(keyCount) })
+  onEvent({
+    kind: 'note',
+    text: importMessages.toCopy(
+      formatCount(Math.round(keyCount)),
+      formatDecimalBytes(Math.round(sizeBytes)),
+      durationText(durationMs),
+      usesDumps,
+    ),
+  })
+}

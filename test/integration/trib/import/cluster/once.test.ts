@@ -1,0 +1,86 @@
+import { describe, expect, it } from 'vitest'
+import { isKindMissing } from '../../../../tools/support/server-kinds.ts'
+import { clusterOf, contentOf, expectVerified, importing, type Side, unfinishedOf, writesAt } from './lab.ts'
+
+const LIBRARY = "#!lua name=lib\nredis.register_function('one', function() return 1 end)"
+const isMissing = ['redis-6.2', 'redis-8.8', 'valkey-9'].some((kind) => isKindMissing(kind, 'an import from a cluster'))
+
+async function fill({ redis }: Side, hasFieldExpiries: boolean): Promise<void> {
+  const writes = Array.from({ length: 400 }, (_, turn) => writesAt(turn, hasFieldExpiries)).flat()
+  await Promise.all(
+    writes.map((words) => redis.call(...words).catch((error) => expect(error.message).toMatch(/BUSYGROUP/))),
+  )
+  await redis.rpush('large', ...Array.from({ length: 5000 }, (_, at) => String(at).repeat(40)))
+}
+
+describe.skipIf(isMissing)('a single copy of a cluster', { timeout: 120_000 }, () => {
+  it.each([
+    ['redis-6.2', 'redis-8.8', 'as dumps'],
+    ['redis-8.8', 'valkey-9', 'by commands'],
+  ])('goes from %s to %s %s, without PSYNC, MIGRATE or CONFIG', async (from, to, way) => {
+    const [source, target] = await Promise.all([clusterOf(from, 3), clusterOf(to, 5)])
+    const isNew = from !== 'redis-6.2'
+    await fill(source, isNew)
+    if (isNew) await source.nodes[1].call('function', 'load', LIBRARY)
+    for (const node of [...source.nodes, ...target.nodes])
+      await node.call('acl', 'setuser', 'default', '-psync', '-sync', '-migrate', '-config')
+    const ended = await importing(source, target, '--copy')
+    expectVerified(ended)
+    expect(ended.stdout).toContain(way)
+    expect(await contentOf(target, isNew)).toEqual(await contentOf(source, isNew))
+    if (isNew) expect(await target.nodes[4].call('fcall', 'one', 0)).toBe(1)
+  })
+
+  it("takes only matching keys, and leaves the target's own until they are saved", async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3)])
+    for (const key of ['a:1', 'a:2', 'a:3', 'b:1']) await source.redis.set(key, 'source')
+    for (const key of ['a:1', 'a:own']) await target.redis.set(key, 'target')
+    await target.redis.set('a:2', 'source')
+    const values = () => Promise.all(['a:1', 'a:3', 'a:own', 'b:1'].map((key) => target.redis.get(key)))
+    expect(await importing(source, target, '--copy', '--match', 'a:*')).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/1 key is not the same.*\n.*a:1/),
+    })
+    expect(await values()).toEqual(['target', 'source', 'target', null])
+    const resumed = await target.trib('resume', await unfinishedOf(target), '--replace', '--yes')
+    expectVerified(resumed)
+    expect(await values()).toEqual(['source', 'source', 'target', null])
+    const [, folder] = /restore --replace \S+ (\S+)/.exec(resumed.stdout)
+    await target.trib('restore', '--replace', '--yes', target.address(0), folder)
+    expect(await target.redis.get('a:1')).toBe('target')
+  })
+
+  it("leaves the target's own key that differs only in fields that expire", async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3)])
+    await source.redis.call('hsetex', 'session', 'ex', 9000, 'fields', 1, 'theirs', 1)
+    await target.redis.call('hsetex', 'session', 'ex', 9000, 'fields', 1, 'mine', 1)
+    expect([(await importing(source, target, '--copy')).code, await target.redis.hkeys('session')]).toEqual([
+      1,
+      ['mine'],
+    ])
+  })
+
+  it('says beforehand what cannot be carried over, and is not verified without it', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-6.2', 3)])
+    await source.redis.call('hsetex', 'hash', 'ex', 9000, 'fields', 1, 'a', 'b')
+    await source.nodes[0].call('arset', '{b}array', 0, 'x')
+    await source.redis.set('plain', 1)
+    const { stdout } = await importing(source, target, '--copy', '--dry-run')
+    expect(stdout).toMatch(/can't load them: array.*no HPEXPIRE.*about 3 keys/s)
+    expect(await importing(source, target, '--copy')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('2 keys are not'),
+    })
+    const accepted = await target.trib('resume', await unfinishedOf(target), '--accept-missing-keys', '--yes')
+    expect([accepted.code, accepted.stdout.includes('[OK]'), await target.redis.get('plain')]).toEqual([0, false, '1'])
+  })
+
+  it('refuses a move, the same cluster, and a target without room', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3)])
+    await source.redis.set('b', 'x'.repeat(9_000_000))
+    await target.nodes[0].call('config', 'set', 'maxmemory', '8mb')
+    expect((await importing(source, target)).stderr).toContain('give --copy or --live')
+    expect((await importing(source, source, '--copy')).stderr).toContain('this cluster itself')
+    expect([(await importing(source, target, '--copy')).code, await target.keyTotal()]).toEqual([1, 0])
+  })
+})
