@@ -4,7 +4,7 @@ import type { Bytes } from './bytes.ts'
 export const SLOT_COUNT = 16384
 
 /** CRC16 as in Redis: XMODEM, polynomial 0x1021, initial value 0 (Redis Cluster specification, Appendix A). */
-const CRC16_TABLES = Uint16Array.from({ length: 4 * 256 }, (_, index) => {
+export const CRC16_TABLES = Uint16Array.from({ length: 4 * 256 }, (_, index) => {
   let crc = (index & 255) << 8
   for (let bits = 8 + 8 * (index >> 8); bits > 0; bits--) crc = crc & 0x8000 ? ((crc << 1) ^ 0x1021) & 0xffff : crc << 1
   return crc

@@ -28,6 +28,11 @@ export class FileSource extends ByteSource {
     return new Crc64(this.#checksum).update(this.buffer, 0, this.offset).value
   }
 
+  /** Lets `read` go through the window by itself. It gets the part that is still to be read, and says where it has stopped. */
+  lend(read: (bytes: Buffer, from: number, to: number) => number): void {
+    this.offset = read(this.buffer, this.offset, this.#filledBytes)
+  }
+
   get isAtEnd(): boolean {
     return !this.#fill(1)
   }

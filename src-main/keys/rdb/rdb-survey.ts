@@ -29,15 +29,16 @@ export async function surveyRdbFiles(choices: RdbChoices, listener: SurveyListen
   let hasOverlap = false
   for (const { path } of found) {
     const doneBytes = sum(files.map(({ sizeBytes }) => sizeBytes))
-    const before = [...tally.keys.slots.values()].map((amount) => [amount, amount.keyCount] as const)
+    const before = files.length === 0 ? undefined : tally.keys.slots.keyCounts.slice()
     files.push(
       await scanRdbFile(path, {
-        onKey: (key, type, size, records) => tally.add(key, type, size, records),
+        keys: tally,
         onProgress: (readBytes) => listener.onProgress?.(Math.min(1, (doneBytes + readBytes) / totalBytes)),
         signal: listener.signal,
       }),
     )
-    hasOverlap ||= before.some(([amount, keyCount]) => amount.keyCount > keyCount)
+    const { keyCounts } = tally.keys.slots
+    hasOverlap ||= before?.some((keyCount, slot) => keyCount > 0 && keyCounts[slot]! > keyCount) === true
   }
   const { tables } = tally
   const remarks = [

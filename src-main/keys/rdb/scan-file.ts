@@ -2,10 +2,9 @@ import { open } from 'node:fs/promises'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { systemMessage } from '../../client/connect-failure.ts'
 import { isReadableVersion, objectTypeOf } from '../../engine/replication/rdb/object-type.ts'
-import { typeOfByte } from '../../engine/replication/rdb/payload-facts.ts'
 import { RdbChecksumError, RdbFormatError } from '../../engine/replication/rdb/rdb-format-error.ts'
 import { RdbRecords } from '../../engine/replication/rdb/rdb-records.ts'
-import { type ObjectSize, skipObject } from '../../engine/replication/rdb/skip-object.ts'
+import { skipObject } from '../../engine/replication/rdb/skip-object.ts'
 import { readString } from '../../engine/replication/rdb/string-encoding.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { AppError } from '../../shared/error.ts'
@@ -15,10 +14,11 @@ import { rdbMessages } from '../messages/rdb.ts'
 import { cutBytes } from '../sizes/cut-bytes.ts'
 import { FileSource } from './file-source.ts'
 import type { RdbFileFacts } from './rdb-data.ts'
+import { type KeyListener, ScannedKey } from './scanned-key.ts'
+import { SmallKeys } from './small-keys.ts'
 
 export interface FileScan {
-  /** @param records has its database, expiry and LFU counter */
-  onKey(key: Bytes, type: Bytes, size: ObjectSize, records: RdbRecords): void
+  readonly keys?: KeyListener
   onProgress?(readBytes: number): void
   readonly signal?: AbortSignal | undefined
 }
@@ -53,12 +53,18 @@ class FileReading {
   readonly #scan: FileScan
   #keyCount = 0
   #recordAt = 0
+  readonly #key = new ScannedKey()
+  readonly #listener: KeyListener
+  readonly #smallKeys: SmallKeys
+  readonly #startedAtMs = Date.now()
   #lastKey: Bytes | undefined
 
   constructor(path: string, source: FileSource, scan: FileScan) {
     this.#path = path
     this.#source = source
     this.#scan = scan
+    this.#listener = scan.keys ?? { add: () => undefined }
+    this.#smallKeys = new SmallKeys(this.#key, this.#listener)
   }
 
   async all(): Promise<RdbFileFacts> {
@@ -79,21 +85,42 @@ class FileReading {
   /** @returns false at the end mark */
   #readSome(records: RdbRecords): boolean {
     const source = this.#source
-    for (const end = source.at + TURN_BYTES; (this.#recordAt = source.at) < end;) {
+    for (const end = source.at + TURN_BYTES; source.at < end;) {
+      if (records.expiresAtMs === undefined && records.frequency === undefined) this.#readSmallKeys(records)
+      this.#recordAt = source.at
       const typeByte = records.next(source)
       if (typeByte === 'end') return false
-      if (typeByte === undefined) continue
-      const key = readString(source)
-      const valueAt = source.at
-      const size = skipObject(source, objectTypeOf(typeByte, records.version))
-      // Only its module knows how large such a value is in memory.
-      if (size.moduleType !== undefined) size.textBytes = source.at - valueAt
-      this.#scan.onKey(key, size.moduleType ?? typeOfByte(typeByte), size, records)
-      records.endKey()
-      this.#lastKey = key
-      this.#keyCount++
+      if (typeByte !== undefined) this.#readKey(typeByte, records)
     }
     return true
+  }
+
+  #readSmallKeys({ database, madeAtMs = this.#startedAtMs }: RdbRecords): void {
+    const countBefore = this.#smallKeys.count
+    this.#key.database = database
+    this.#source.lend((bytes, from, to) => this.#smallKeys.read(bytes, from, to, madeAtMs))
+    if (this.#smallKeys.count > countBefore) this.#lastKey = this.#key.name
+  }
+
+  #readKey(typeByte: number, records: RdbRecords): void {
+    const [source, key] = [this.#source, this.#key]
+    const name = readString(source)
+    const valueAt = source.at
+    const size = skipObject(source, objectTypeOf(typeByte, records.version))
+    key.setName(name)
+    key.typeByte = typeByte
+    // Only its module knows how large such a value is in memory.
+    key.textBytes = size.moduleType === undefined ? size.textBytes : source.at - valueAt
+    key.length = size.length
+    key.looseCount = size.looseCount
+    key.moduleType = size.moduleType
+    key.database = records.database
+    key.leftMs = (records.expiresAtMs ?? Infinity) - (records.madeAtMs ?? this.#startedAtMs)
+    key.frequency = records.frequency
+    this.#listener.add(key)
+    records.endKey()
+    this.#lastKey = name
+    this.#keyCount++
   }
 
   #factsOf({ version, fields, libraries, madeAtMs }: RdbRecords, hasChecksum: boolean): RdbFileFacts {
@@ -107,7 +134,7 @@ class FileReading {
         release && `${valkey === undefined ? 'Redis' : 'Valkey'} ${exactText(cutBytes(release, MAX_SHOWN_BYTES))}`,
       madeAtMs,
       usedMemoryBytes: Number(fields.get('used-mem')) || undefined,
-      keyCount: this.#keyCount,
+      keyCount: this.#keyCount + this.#smallKeys.count,
       libraryCount: libraries.length,
       hasChecksum,
       hasMore: !this.#source.isAtEnd,

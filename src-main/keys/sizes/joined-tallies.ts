@@ -1,5 +1,5 @@
 import type { Bytes } from '../../shared/bytes.ts'
-import { keySlot } from '../../shared/key-slot.ts'
+import { keySlot, SLOT_COUNT } from '../../shared/key-slot.ts'
 import { exactText } from '../../shared/quoting/exact-text.ts'
 import { patternOfName } from '../browse/name-patterns.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
@@ -66,8 +66,13 @@ export function joinedTallies<Node>(
 
 function fullestSlots<Node>(shards: readonly TalliedShard<Node>[], by: keyof Amount): SlotSizes<Node>[] {
   const list = new TopList<readonly [number, Amount, TalliedShard<Node>]>(LISTED_SLOTS)
-  for (const shard of shards)
-    for (const [slot, amount] of shard.tally.slots) list.offer(amount[by], [slot, amount, shard])
+  for (const shard of shards) {
+    const { slots } = shard.tally
+    const scores = by === 'keyCount' ? slots.keyCounts : slots.sizesBytes
+    for (let slot = 0; slot < SLOT_COUNT; slot++)
+      if (slots.keyCounts[slot]! > 0 && list.takes(scores[slot]!))
+        list.offer(scores[slot]!, [slot, slots.at(slot), shard])
+  }
   const { items } = list
   const tags = new Map<number, SlotSizes['tag']>()
   const listed = new Set(items.map(([slot]) => slot))
@@ -75,7 +80,7 @@ function fullestSlots<Node>(shards: readonly TalliedShard<Node>[], by: keyof Amo
     for (const [name, { count, sizeBytes }] of tally.tags.names) {
       const slot = keySlot(`{${name}}`)
       // A tag that only one key has brings nothing together.
-      if (count > 1 && listed.has(slot) && 2 * (by === 'keyCount' ? count : sizeBytes) >= tally.slots.get(slot)![by])
+      if (count > 1 && listed.has(slot) && 2 * (by === 'keyCount' ? count : sizeBytes) >= tally.slots.at(slot)[by])
         tags.set(slot, { name: exactText(`{${name}}`), keyCount: count })
     }
   }

@@ -26,15 +26,15 @@ export class NameTally {
     return this.#hasForgotten
   }
 
-  add(name: Bytes, sizeBytes: number): void {
+  add(name: Bytes, sizeBytes: number, count = 1): void {
     const known = this.#names.get(name)
     if (known !== undefined) {
-      known.count++
+      known.count += count
       known.sizeBytes += sizeBytes
       return
     }
     if (this.#names.size >= this.#mostNames) this.#forget()
-    this.#names.set(copyOf(name), { count: 1, sizeBytes, isExact: !this.#hasForgotten })
+    this.#names.set(copyOf(name), { count, sizeBytes, isExact: !this.#hasForgotten })
   }
 
   /** Frees at least half of the room, so that a newcomer has time to show that it is frequent. */

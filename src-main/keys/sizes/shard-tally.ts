@@ -1,5 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
-import { hashTagRange, keySlot } from '../../shared/key-slot.ts'
+import { hashTagRange, keySlot, SLOT_COUNT } from '../../shared/key-slot.ts'
+import { Amounts } from './amounts.ts'
 import { cutBytes } from './cut-bytes.ts'
 import { NameTally } from './name-tally.ts'
 import { TopList } from './top-list.ts'
@@ -28,7 +29,7 @@ export interface TallyRules {
 export const LISTED_KEYS = 100
 export const LISTED_KEYS_A_TYPE = 25
 const MAX_NAME_BYTES = 1024
-const MAX_PREFIX_BYTES = 200
+export const MAX_PREFIX_BYTES = 200
 const MAX_TYPES = 64
 
 /** What is known of the keys of one shard. Its size doesn't grow with their number. */
@@ -39,7 +40,7 @@ export class ShardTally {
   readonly biggest = new TopList<Ranked>(LISTED_KEYS)
   readonly hottest = new TopList<Ranked>(LISTED_KEYS)
   readonly longest = new Map<Bytes, TopList<Ranked>>()
-  readonly slots = new Map<number, { keyCount: number; sizeBytes: number }>()
+  readonly slots = new Amounts(SLOT_COUNT)
   readonly types = new NameTally(MAX_TYPES)
   /** Each ends with the separator, unless it is cut. The empty one stands for keys without a prefix. */
   readonly prefixes: NameTally
@@ -55,19 +56,21 @@ export class ShardTally {
   add(measured: Measured): void {
     const { key, type, sizeBytes = 0 } = measured
     const slot = keySlot(key)
-    this.keyCount++
-    this.sizeBytes += sizeBytes
+    this.slots.add(slot, sizeBytes)
     if (measured.sizeBytes === undefined) this.unsizedCount++
-    this.types.add(type, sizeBytes)
+    this.addToType(type, sizeBytes)
     this.prefixes.add(prefixOf(key, this.#rules), sizeBytes)
     const tag = hashTagRange(key)
     if (tag !== undefined && tag.end - tag.start <= MAX_PREFIX_BYTES)
       this.tags.add(key.slice(tag.start, tag.end), sizeBytes)
-    let inSlot = this.slots.get(slot)
-    if (inSlot === undefined) this.slots.set(slot, (inSlot = { keyCount: 0, sizeBytes: 0 }))
-    inSlot.keyCount++
-    inSlot.sizeBytes += sizeBytes
     this.#rank(measured, slot)
+  }
+
+  /** Counts keys in their type and in the totals. */
+  addToType(type: Bytes, sizeBytes: number, keyCount = 1): void {
+    this.types.add(type, sizeBytes, keyCount)
+    this.keyCount += keyCount
+    this.sizeBytes += sizeBytes
   }
 
   #rank(measured: Measured, slot: number): void {

@@ -2,6 +2,8 @@
 export class TopList<T> {
   readonly #mostItems: number
   readonly #ranked: { readonly score: number; readonly item: T }[] = []
+  /** What a score must exceed. */
+  #threshold = -Infinity
 
   constructor(mostItems: number) {
     this.#mostItems = mostItems
@@ -12,7 +14,7 @@ export class TopList<T> {
   }
 
   takes(score: number): boolean {
-    return this.#ranked.length < this.#mostItems || score > this.#ranked[this.#mostItems - 1]!.score
+    return score > this.#threshold
   }
 
   /** @param isSame finds an earlier item that this one replaces */
@@ -23,5 +25,6 @@ export class TopList<T> {
     if (earlier !== -1) ranked.splice(earlier, 1)
     ranked.splice(ranked.findLastIndex((each) => each.score >= score) + 1, 0, { score, item })
     if (ranked.length > this.#mostItems) ranked.pop()
+    this.#threshold = ranked[this.#mostItems - 1]?.score ?? -Infinity
   }
 }

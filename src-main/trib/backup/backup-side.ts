@@ -37,7 +37,7 @@ async function openBackup(path: string, signal: AbortSignal): Promise<StoredKeys
   // Damage must not show as differences, and the checksum comes last.
   for (const [at, file] of files.entries()) {
     if (file.database !== 'snapshot') continue
-    const facts = await scanRdbFile(join(folder, file.name), { onKey: () => undefined, signal })
+    const facts = await scanRdbFile(join(folder, file.name), { signal })
     if (facts.hasMore) gaps.push(rdbMessages.goesOn(facts.path, facts.sizeBytes))
     if (!facts.hasChecksum) remarks.push(rdbMessages.noChecksum(facts.path))
     files[at] = { ...file, keyCount: facts.keyCount }

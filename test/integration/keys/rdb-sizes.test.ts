@@ -2,6 +2,12 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
+import { ByteSource } from '../../../src-main/engine/replication/rdb/byte-source.ts'
+import { objectTypeOf } from '../../../src-main/engine/replication/rdb/object-type.ts'
+import { RdbRecords } from '../../../src-main/engine/replication/rdb/rdb-records.ts'
+import { skipObject } from '../../../src-main/engine/replication/rdb/skip-object.ts'
+import { readString } from '../../../src-main/engine/replication/rdb/string-encoding.ts'
+import { scanRdbFile } from '../../../src-main/keys/rdb/scan-file.ts'
 import { newestData } from '../../tools/support/kind-data.ts'
 import { drawPeopleKeys } from '../../tools/support/people-data/people-keys.ts'
 import { ServerData } from '../../tools/support/people-data/server-data.ts'
@@ -13,6 +19,23 @@ import { variants } from '../../tools/support/tier.ts'
 import { cluster, folder, run, saved, server } from './compare/compare-lab.ts'
 
 const reportOf = async (...args: string[]) => JSON.parse((await slotscope(['sizes', '--json', ...args])).stdout)
+
+/** Without the fast path, and without a window. */
+function plainlyRead(path: string) {
+  const [source, keys] = [new ByteSource(readFileSync(path)), new Array<unknown>()]
+  const records = new RdbRecords(source)
+  for (let typeByte; (typeByte = records.next(source)) !== 'end';) {
+    if (typeByte === undefined) continue
+    const name = readString(source)
+    const valueAt = source.at
+    const { length, looseCount, ...size } = skipObject(source, objectTypeOf(typeByte, records.version))
+    const textBytes = size.moduleType === undefined ? size.textBytes : source.at - valueAt
+    const { database, frequency, expiresAtMs = Infinity, madeAtMs } = records
+    keys.push([name, typeByte, textBytes, length, looseCount, database, frequency, expiresAtMs - madeAtMs!].join())
+    records.endKey()
+  }
+  return keys
+}
 
 for (const kind of variants([...ALL_REAL_KINDS, 'slotscope'], 'redis-6.2', 'redis-8.8', 'valkey-9')) {
   it.skipIf(isKindMissing(kind, 'its RDB files'))(
@@ -60,6 +83,33 @@ describe.skipIf(isKindMissing('redis-8.8', 'slotscope sizes'))('slotscope sizes'
     expect((await slotscope(['sizes', path])).stdout).toMatch(/within a day +│ +300 │/)
     expect((await slotscope(['sizes', path, '--csv', 'expiries'])).stdout).toMatch(/\r\nday,300,\d+\r\nnever,2700,/)
   })
+
+  it.each(['noeviction', 'allkeys-lfu', 'allkeys-lru'])(
+    'reads small keys on its fast path as on the general one, under %s',
+    async (policy) => {
+      const [node, keys] = [await server('redis-8.8'), new Array<unknown>()]
+      await node.call('config', 'set', 'maxmemory-policy', policy)
+      const data = new ServerData(node.port)
+      const options = {
+        slots: [5],
+        databases: 1,
+        nowMs: Date.now() + 3_600_000,
+        keyCount: 1500,
+        ...newestData('redis-8.8'),
+      }
+      await data.write(drawPeopleKeys(new Seeded(9), options)).finally(() => data.close())
+      await writeRouted(node, smallKeys(80_000, Date.now() + 60_000_000), 2)
+      const path = await saved(node)
+      await scanRdbFile(path, {
+        keys: {
+          add: ({ name, typeByte, textBytes, length, looseCount, database, frequency, leftMs }) =>
+            keys.push([name, typeByte, textBytes, length, looseCount, database, frequency, leftMs].join()),
+        },
+      })
+      expect(keys.length).toBeGreaterThan(80_000)
+      expect(keys).toEqual(plainlyRead(path))
+    },
+  )
 
   it('names the offset and the cause for a file that it cannot read, and prints no report', async () => {
     const node = await server('redis-8.8')

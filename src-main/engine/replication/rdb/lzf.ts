@@ -153,18 +153,22 @@ export function lzfDecompress(input: Uint8Array, sizeBytes: number): Buffer {
 
 /** Three bytes make at most MAX_MATCH bytes. A larger claim would only make us allocate memory for nothing. @throws RdbFormatError */
 export function checkLzfSizes(packedBytes: number, plainBytes: number): void {
-  if (plainBytes > packedBytes * MAX_MATCH) throw corrupt('LZF size is out of reach')
+  if (!isWithinLzfReach(packedBytes, plainBytes)) throw corrupt('LZF size is out of reach')
+}
+
+export function isWithinLzfReach(packedBytes: number, plainBytes: number): boolean {
+  return plainBytes <= packedBytes * MAX_MATCH
 }
 
 /** Fills `head` with the first bytes that LZF data expands to. Twice as many bytes of the data are enough. Damage goes unnoticed. */
-export function lzfHead(input: Uint8Array, head: Uint8Array): void {
-  for (let at = 0, written = 0; written < head.length && at < input.length;) {
+export function lzfHead(input: Uint8Array, head: Uint8Array, start = 0, end = input.length): void {
+  for (let at = start, written = 0; written < head.length && at < end;) {
     const control = input[at++]!
     const isLiteral = control < MAX_LITERAL
     let length = isLiteral ? control + 1 : (control >> 5) + 2
     if (!isLiteral && length === 9) length += input[at++] ?? 0
     const distance = isLiteral ? 0 : (((control & 31) << 8) | (input[at++] ?? 0)) + 1
-    for (const end = Math.min(head.length, written + length); written < end; written++)
+    for (const last = Math.min(head.length, written + length); written < last; written++)
       head[written] = (isLiteral ? input[at++] : head[written - distance]) ?? 0
   }
 }
