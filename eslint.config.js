@@ -129,7 +129,7 @@ export default ts.config(
       'mover/migrate-command.ts',
       'steps/reset.ts',
       'steps/membership.ts',
-      'backup/key-restorer.ts',
+      'import/first-key.ts',
       'carry-libraries.ts',
     ].map((file) => `src-main/trib/${file}`),
     rules: { 'no-restricted-syntax': ['error', ...everywhere, ...deletion] },

@@ -3,6 +3,7 @@ import type { TribConsole } from '../trib/command-line/console.ts'
 import { runTrib } from '../trib/command-line/run.ts'
 import type { CliIo } from './io.ts'
 import { processConsole } from './trib-console.ts'
+import { keepHeapSmall } from './young-generation.ts'
 
 const restartNode: RestartNode = async (...args) =>
   (await import('../sandbox/restart-member.ts')).restartMember(...args)
@@ -19,6 +20,7 @@ export async function tribCommand(
     (await import('./trib-target.ts')).openTribTarget(wanted, io)
   const saysYes = [io.env['REDISCLI_CLUSTER_YES'], io.env['VALKEYCLI_CLUSTER_YES']].includes('1')
   const console = { ...processConsole(io), restartNode, askSecret, saysYes, openTarget, ...open }
+  if (['import', 'resume'].includes(argv[0] ?? '')) keepHeapSmall()
   try {
     return await runTrib(argv, console)
   } finally {

@@ -6,7 +6,6 @@ export const serviceMessages = defineMessages('service', {
   openDialogAgain: (reason: string) => `${reason} Open this dialog again.`,
   jobConnectionClosed: 'The connection was closed.',
   jobStillRunning: 'the job is still running',
-  sourceIsReadOnly: 'That connection is read-only, and every import sends its source commands that can write.',
   planExpired: 'there is no such plan any more: plan again',
   nothingToDo: 'there is nothing to do',
   noUnfinishedOperation: 'there is no unfinished operation with this name',

@@ -22,6 +22,7 @@ export type {
   ClientsWait,
   EndedOperation,
   KnownBackup,
+  MoveCost,
   UnfinishedOperation,
   PlannedMove,
 } from '../trib/change/change-data.ts'
@@ -105,6 +106,7 @@ const wanted = v.variant('kind', [
     db: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(100_000))),
     isSentinel: flag,
     primaryName: v.optional(words),
+    pattern: v.optional(v.pipe(words, v.nonEmpty())),
     login,
   }),
   v.object({ kind: v.literal('backup'), folder: words }),

@@ -1,7 +1,5 @@
 import { NetworkPath } from '../client/transport/network-path.ts'
 import type { ReadOnlyGuard } from '../client/transport/read-only-guard.ts'
-import { Refusal } from '../contract/errors.ts'
-import { serviceMessages } from '../contract/service-messages.ts'
 import type { SourceLogin } from '../contract/trib.ts'
 import { withStartPod } from '../profiles/kube-start.ts'
 import { nameOfProfile } from '../profiles/profile-facts.ts'
@@ -34,8 +32,8 @@ export class ImportSources {
     act: (source: SourceRequest) => Promise<T>,
   ): Promise<T> {
     const profile = profileId === undefined ? undefined : await withCurrentPods(this.#profiles.get(profileId))
-    if (profile?.readOnly === true) throw new Refusal('REFUSED', serviceMessages.sourceIsReadOnly, 'source')
-    const target = profile && targetOfProfile(profile, await this.#profiles.secretsOf(profileId), { guard })
+    const target =
+      profile && targetOfProfile(profile, await this.#profiles.secretsOf(profileId), profile.readOnly ? {} : { guard })
     const path = target?.path ?? new NetworkPath({ guard })
     const credentials = servers ?? target?.credentials
     try {

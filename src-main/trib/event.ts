@@ -108,7 +108,8 @@ export type TribEvent =
   | { readonly kind: 'step'; readonly text: Message }
   | { readonly kind: 'note'; readonly text: Message }
   | { readonly kind: 'ok'; readonly text: Message }
-  | { readonly kind: 'warning'; readonly text: Message }
+  /** `isVerdict`: it says, in place of an `ok`, that the outcome is not fully verified. */
+  | { readonly kind: 'warning'; readonly text: Message; readonly isVerdict?: true }
   /** Why something is repaired, and what may go wrong. Notes say the same in lines. */
   | { readonly kind: 'repair'; readonly why: Message; readonly risk: Message }
   /** A node as it will be. */
@@ -145,7 +146,12 @@ export type TribEvent =
       readonly estimatedMs: number
     }
   /** How many keys a backup, a restore or an import would take. Only dry runs tell it. */
-  | { readonly kind: 'key-count'; readonly keyCount: number }
+  | {
+      readonly kind: 'key-count'
+      readonly keyCount: number
+      readonly sizeBytes?: number
+      readonly estimatedMs?: number
+    }
   /** How the slots of one move will go: key by key, or as a whole by this command. */
   | {
       readonly kind: 'move-way'

@@ -81,7 +81,7 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isMissing('redis-server', WHAT))('a
     it.each([
       ['import-closed', () => ports.closed, '连接被拒绝'],
       ['import-locked', () => ports.locked, '导入的源服务器'],
-      ['import-cluster', () => nodePort, '不能是集群节点'],
+      ['import-cluster', () => nodePort, '就是本集群的节点'],
     ])('%s', async (name, port, words) => {
       await page.getByTestId('action-import').click()
       await fillIn(page, 'change-source', `127.0.0.1:${port()}`)

@@ -61,7 +61,8 @@ export async function openTarget(request: TargetRequest, io: CliIo): Promise<She
         ? profile
         : await (await import('../../profiles/kube-start.ts')).withStartPod(profile, login, request)
     const productionName = profile.environment === 'production' ? name : undefined
-    return { ...targetOfProfile(started, login, request), profile: started, productionName }
+    const guard = profile.readOnly ? undefined : request.guard
+    return { ...targetOfProfile(started, login, { ...request, guard }), profile: started, productionName }
   }
   const target = await open(secrets)
   const mayAsk = name !== undefined && secrets.password === undefined && io.stdin.isTTY === true

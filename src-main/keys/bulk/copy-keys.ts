@@ -7,6 +7,7 @@ import type { BulkOrder } from './bulk-data.ts'
 import { isDraft } from './draft.ts'
 import type { Job } from './job.ts'
 import { KeyCopier } from './key-copier.ts'
+import { KeyReader } from './key-reader.ts'
 import type { KeyWriter, WriteResult } from './key-writer.ts'
 import { scanToRead } from './source-remarks.ts'
 import { withCheckedWrites, type WriteCheck } from './write-check.ts'
@@ -16,11 +17,12 @@ type CopyOrder = Extract<BulkOrder, { kind: 'copy' }>
 /** @param isSamePlace whether the copies go to the servers that are scanned */
 export async function copyKeys(job: Job, order: CopyOrder, isSamePlace: boolean): Promise<void> {
   await withCheckedWrites(job, { replaces: order.replaces, tellsNew: isSamePlace }, async (writer, check) => {
-    const copier = new KeyCopier(job.reader, job.writer.cluster, () =>
+    const copier = new KeyCopier(job.writer.cluster, () =>
       job.remark({ text: bulkMessages.copiedByElements, isGap: false }),
     )
-    const copy = new Copy(job, order, isSamePlace, { copier, writer, check })
-    await scanToRead(job, order.filter, (keys, node) => copy.take(keys, node)).finally(() => copier.close())
+    const reader = new KeyReader(job.reader)
+    const copy = new Copy(job, order, isSamePlace, { copier, reader, writer, check })
+    await scanToRead(job, order.filter, (keys, node) => copy.take(keys, node)).finally(() => reader.close())
     copy.finish()
   })
 }
@@ -28,6 +30,7 @@ export async function copyKeys(job: Job, order: CopyOrder, isSamePlace: boolean)
 class Copy {
   readonly #job: Job
   readonly #copier: KeyCopier
+  readonly #reader: KeyReader
   readonly #writer: KeyWriter
   readonly #check: WriteCheck
   readonly #oldPrefix: Bytes
@@ -42,9 +45,10 @@ class Copy {
     job: Job,
     { oldPrefix, newPrefix }: CopyOrder,
     isSamePlace: boolean,
-    { copier, writer, check }: { copier: KeyCopier; writer: KeyWriter; check: WriteCheck },
+    { copier, reader, writer, check }: { copier: KeyCopier; reader: KeyReader; writer: KeyWriter; check: WriteCheck },
   ) {
     this.#job = job
+    this.#reader = reader
     this.#copier = copier
     this.#writer = writer
     this.#check = check
@@ -60,7 +64,7 @@ class Copy {
       this.#leaveOut(key, node)
       return false
     })
-    await this.#copier.copy(keys, {
+    await this.#copier.copy(this.#reader, keys, {
       writer: this.#writer,
       prepare: async (pieces) => pieces.map((piece) => ({ ...piece, key: this.#newName(piece.key) })),
       record: (key, result) => this.#record(key, node, result),

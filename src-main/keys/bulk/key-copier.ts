@@ -3,11 +3,10 @@ import { hasCode } from '../../shared/message.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { bulkMessages } from '../messages/bulk.ts'
-import { KeyReader, type KeySink } from './key-reader.ts'
+import type { KeySink } from './key-reader.ts'
 import type { KeyWriter, WriteResult } from './key-writer.ts'
 import type { Piece } from './piece.ts'
 import { isServerError } from './replies.ts'
-import type { RetryingSender } from './retrying-sender.ts'
 import type { Result } from './trouble.ts'
 
 const NO_DUMPS = /^(?:NOPERM|ERR unknown command).*\b(dump|restore)\b/i
@@ -15,41 +14,51 @@ const NO_DUMPS = /^(?:NOPERM|ERR unknown command).*\b(dump|restore)\b/i
 export interface CopyWay {
   readonly writer: KeyWriter
   /** Gets what is about to be written. @returns each piece as it is to be written, or undefined to leave its key out */
-  prepare(pieces: readonly Piece[]): Promise<readonly (Piece | undefined)[]>
+  prepare?(pieces: readonly Piece[]): Promise<readonly (Piece | undefined)[]>
   /** @param key its name at the source */
   record(key: Bytes, result: WriteResult): void
   /** Where a scan has found the keys. */
   readonly foundAt?: NodeLabel
 }
 
-/** Copies keys between any two deployments: as dumps until one is refused, and from then on element by element. */
+/** A `KeySink` that needs only the name of a large value. */
+export interface CopySink extends KeySink {
+  takeLarge(named: { readonly key: Bytes }, pieces: AsyncIterable<Piece>): Promise<void>
+}
+
+/** A deployment, or stored dumps. */
+export interface CopySource {
+  /** Whether no other kind of server can load them. */
+  readonly hasOwnDumps: boolean
+  read(keys: readonly Bytes[], sink: CopySink, how: { asDump: boolean; foundAt?: NodeLabel | undefined }): Promise<void>
+}
+
+/** Copies keys into any deployment: as dumps until one is refused, and from then on element by element. */
 export class KeyCopier {
-  readonly #reader: KeyReader
-  readonly #sides: readonly ClusterConnections[]
+  readonly #target: ClusterConnections
   readonly #onRefusedDumps: () => void
   #usesDumps = true
 
-  constructor(source: RetryingSender, target: ClusterConnections, onRefusedDumps: () => void) {
-    this.#reader = new KeyReader(source)
-    this.#sides = [source.cluster, target]
+  constructor(target: ClusterConnections, onRefusedDumps: () => void) {
+    this.#target = target
     this.#onRefusedDumps = onRefusedDumps
   }
 
-  async copy(keys: readonly Bytes[], way: CopyWay): Promise<void> {
+  get hasMetRefusal(): boolean {
+    return !this.#usesDumps
+  }
+
+  async copy(source: CopySource, keys: readonly Bytes[], way: CopyWay): Promise<void> {
     if (keys.length === 0) return
     const refused: Bytes[] = []
-    const asDump = this.#usesDumps && !this.#sides.some(({ service }) => service?.hasOwnDumps)
+    const asDump = this.#usesDumps && !source.hasOwnDumps && this.#target.service?.hasOwnDumps !== true
     const record: CopyWay['record'] = (key, result) =>
       asDump && refusesDumps(result) ? void refused.push(key) : way.record(key, result)
-    await this.#reader.read(keys, sinkOf({ ...way, record }), { asDump, foundAt: way.foundAt })
+    await source.read(keys, sinkOf({ ...way, record }), { asDump, foundAt: way.foundAt })
     if (refused.length === 0) return
     if (this.#usesDumps) this.#onRefusedDumps()
     this.#usesDumps = false
-    await this.#reader.read(refused, sinkOf(way))
-  }
-
-  close(): void {
-    this.#reader.close()
+    await source.read(refused, sinkOf(way), { asDump: false })
   }
 }
 
@@ -57,11 +66,11 @@ export function refusesDumps({ outcome, reason }: Result): boolean {
   return outcome === 'failed' && (hasCode(reason, bulkMessages.dumpRefused) || isServerError(reason, NO_DUMPS))
 }
 
-function sinkOf(way: CopyWay): KeySink {
+function sinkOf(way: CopyWay): CopySink {
   return {
     miss: (key, result) => way.record(key, result),
     takeWhole: async (pieces) => {
-      const prepared = await way.prepare(pieces)
+      const prepared = (await way.prepare?.(pieces)) ?? pieces
       const kept = pieces.filter((_, index) => prepared[index] !== undefined)
       const results = await way.writer.writeWhole(prepared.filter((piece) => piece !== undefined))
       results.forEach((result, index) => way.record(kept[index]!.key, result))
@@ -70,7 +79,7 @@ function sinkOf(way: CopyWay): KeySink {
       const arrival = way.writer.begin()
       try {
         for await (const piece of pieces) {
-          const [prepared] = await way.prepare([piece])
+          const [prepared] = (await way.prepare?.([piece])) ?? [piece]
           if (prepared === undefined) return await arrival.abandon()
           const result = await arrival.add(prepared)
           if (result !== undefined) return way.record(key, result)

@@ -8,7 +8,7 @@ import { bulkMessages } from '../messages/bulk.ts'
 import { LENGTH_COMMANDS } from '../values/key-head.ts'
 import { type Command, type RetryingSender, type Delivery, reasonOf, tookMs } from './retrying-sender.ts'
 import { type Field, type Piece, PIECE_BYTES, type Value } from './piece.ts'
-import { portionsOf as partsOf } from './portions.ts'
+import { piecesOf } from './portions.ts'
 import { PieceReader, type Sighting } from './read-in-pieces.ts'
 import {
   areSameExpiries,
@@ -57,6 +57,10 @@ export class KeyReader {
   constructor(sender: RetryingSender) {
     this.#sender = sender
     this.#pieces = new PieceReader(sender)
+  }
+
+  get hasOwnDumps(): boolean {
+    return this.#sender.cluster.service?.hasOwnDumps === true
   }
 
   /** `asDump`: whether small values come as DUMP gives them. `foundAt`: where a scan found the keys. */
@@ -274,15 +278,6 @@ function isSettled(now: Piece, before: Pick<Piece, 'expiresAtMs'>, delivery: Del
     (now.expiresAtMs === undefined) === (before.expiresAtMs === undefined) &&
     !isExpiryVague(delivery.replies[1], tookMs(delivery))
   )
-}
-
-async function* piecesOf(whole: Piece): AsyncGenerator<Piece> {
-  yield* partsOf(whole.value).map((value, index, all) => ({
-    ...whole,
-    value,
-    part: index + 1,
-    hasMore: index + 1 < all.length,
-  }))
 }
 
 function bytesOf({ sizeBytes, guessedBytes }: Sighting): number {

@@ -1,5 +1,5 @@
 import type { Bytes } from '../../shared/bytes.ts'
-import { PIECE_BYTES, type Value } from './piece.ts'
+import { type Piece, PIECE_BYTES, type Value } from './piece.ts'
 
 /** Replies of the usual size are left as they are. */
 const MAX_BYTES = 4 * PIECE_BYTES
@@ -23,6 +23,11 @@ export function portionsOf(value: Value): Value[] {
   return cut(value.entries, ([, fields]) => bytesOf(fields)).map((entries, index, all) =>
     index === all.length - 1 ? { ...value, entries } : { form: 'stream', entries },
   )
+}
+
+/** A whole value as the pieces of a large one. */
+export async function* piecesOf(whole: Piece, parts = portionsOf(whole.value)): AsyncGenerator<Piece> {
+  yield* parts.map((value, index) => ({ ...whole, value, part: index + 1, hasMore: index + 1 < parts.length }))
 }
 
 function cut<T>(elements: readonly T[], sizeOf: (element: T) => number): T[][] {

@@ -52,6 +52,7 @@ export class Comparison {
   async run(): Promise<void> {
     try {
       await this.#compare()
+      await Promise.all(this.#opened.map((live) => live.noteReplacedPrimaries()))
       this.#noteEmptyChoice()
       await this.#context.tally.flush()
       this.#end('done')

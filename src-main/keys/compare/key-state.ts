@@ -57,9 +57,13 @@ export function expiryDifference(source: KeyState, target: KeyState, toleranceMs
   if (!isFound(source) || !isFound(target)) return undefined
   const { expiresAtMs: one } = source
   const { expiresAtMs: other } = target
-  if (one === undefined || other === undefined ? one === other : !(Math.abs(one - other) > toleranceMs))
-    return undefined
+  if (one === undefined || other === undefined ? one === other : !areApart(one, other, toleranceMs)) return undefined
   return { kind: 'expiry', detail: compareMessages.sides(expiryWords(one), expiryWords(other)) }
+}
+
+/** Times that are over 285,000 years away are all alike, since numbers can't hold them exactly. */
+function areApart(oneMs: number, otherMs: number, toleranceMs: number): boolean {
+  return Math.abs(oneMs - otherMs) > toleranceMs && Math.min(oneMs, otherMs) <= Number.MAX_SAFE_INTEGER
 }
 
 /** Whether it is gone by then, also as a hash whose last field has expired. */

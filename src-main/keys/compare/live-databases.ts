@@ -4,6 +4,7 @@ import { AppError } from '../../shared/error.ts'
 import type { Databases } from '../../topology/connections/connections-data.ts'
 import { readDatabases } from '../../topology/connections/databases.ts'
 import { sharedMessages } from '../../shared/messages.ts'
+import { replacedPrimaries } from '../../topology/connections/replaced-primaries.ts'
 import { ask } from '../bulk/ask.ts'
 import { compareMessages } from '../messages/compare.ts'
 import { LiveKeys } from './live-keys.ts'
@@ -50,6 +51,13 @@ export class LiveDatabases {
     if (!this.#opened.has(db))
       this.#opened.set(db, new LiveKeys(name, cluster.in({ ...cluster.keyspace, db }).pinned(), choices.speed, signal))
     return this.#opened.get(db)
+  }
+
+  /** Call it after the last reading. */
+  async noteReplacedPrimaries(): Promise<void> {
+    const { name, cluster } = this.side
+    for (const node of await replacedPrimaries(cluster))
+      this.#context.tally.addGaps([sharedMessages.about(name, compareMessages.primaryReplaced(formatAddress(node)))])
   }
 
   close(): void {

@@ -48,6 +48,8 @@ export const compareMessages = defineMessages('compare', {
   databasesUnknown: 'Not every primary told which databases have keys. Name a database to compare only that one.',
   librariesUnknown: (node: string, reason: string) =>
     `The function libraries were not compared, since FUNCTION LIST failed on ${node}: ${reason}`,
+  primaryReplaced: (node: string) =>
+    `Other nodes say that ${node} has been replaced, but it doesn't know. Its keys may be outdated.`,
   maybeSameServers:
     'Both sides have a node with the same address or id, and without INFO they may be the same servers.',
   otherDatabases: (side: string, db: number, others: string) =>

@@ -5,6 +5,7 @@ import type { ClusterConnections } from '../../topology/connections/cluster-conn
 import type { DraftNames } from '../bulk/draft.ts'
 import { FINDING_TEXTS, isGap } from '../bulk/findings.ts'
 import { KeyCopier } from '../bulk/key-copier.ts'
+import { KeyReader } from '../bulk/key-reader.ts'
 import { KeyWriter, WRITE_TOLERANCE_MS, type WriteResult } from '../bulk/key-writer.ts'
 import type { Piece } from '../bulk/piece.ts'
 import { RetryingSender } from '../bulk/retrying-sender.ts'
@@ -16,10 +17,12 @@ import type { Pair } from '../compare/sides.ts'
 import { bulkMessages } from '../messages/bulk.ts'
 import { type Marked, MarkReader } from './mark-reader.ts'
 import type { OwnValues } from './own-values.ts'
-import { type Mark, Seals } from './seal.ts'
+import { isOpaque, type Mark, markOfName, Seals } from './seal.ts'
 
 /** An expiry is read on both sides, and may have been written late. */
 export const EXPIRY_TOLERANCE_MS = WRITE_TOLERANCE_MS + 2000
+
+const WITH_IDMP = 'with IDMP'
 
 export interface MirrorOptions {
   readonly sides: Pair<ClusterConnections>
@@ -40,7 +43,20 @@ interface Former extends Marked {
   readonly origin: Origin
 }
 
-/** `equal`: the target had it before, with the source's value. It follows the source, but is saved first. */
+/** Keys that are being copied. One whose dump is refused comes by a second time. */
+interface Batch {
+  readonly seals: Seals
+  /** Of the values that replace others. */
+  readonly marks: Map<Bytes, Mark>
+  readonly formers: ReadonlyMap<Bytes, Former>
+  /** Those whose former values may go. */
+  readonly free: Set<Bytes>
+}
+
+/**
+ * `equal` follows the source, but is saved first. The target had it before with the source's value, or it stands where a value was written that
+ * can't be recognized.
+ */
 type Origin = 'copy' | 'equal' | 'target'
 
 /**
@@ -48,8 +64,8 @@ type Origin = 'copy' | 'equal' | 'target'
  * source is known to be whole. Any other value is always saved, and changes only if it was the source's or is to be replaced.
  */
 export class Mirror {
-  /** Keys that are not level, and why. Each leaves once it is. */
-  readonly troubles = new Map<Bytes, Message>()
+  /** Keys that are not equal, and why. Each leaves once it is. */
+  readonly failures = new Map<Bytes, Message>()
   /** Keys that were written without some part. */
   readonly losses = new Map<Bytes, Message>()
   /** No server tells of all changes to these. */
@@ -60,10 +76,12 @@ export class Mirror {
   addedCount = 0
   /** Copies that may be from before a loss at the source, although it is whole since. */
   #unsaved = new Set<Bytes>()
+  readonly #writtenStreams = new Set<Bytes>()
   readonly #options: MirrorOptions
   readonly #senders: Pair<RetryingSender>
   readonly #sides: Pair<LiveKeys>
   readonly #copier: KeyCopier
+  readonly #reader: KeyReader
   readonly #marks: MarkReader
   readonly #writers: Readonly<Record<'adding' | 'replacing', KeyWriter>>
 
@@ -74,7 +92,8 @@ export class Mirror {
     const [source, target] = (this.#senders = [senderTo(sides[0]), senderTo(sides[1])])
     this.#options = options
     this.#sides = [new LiveKeys('source', sides[0], 'fast', signal), new LiveKeys('target', sides[1], 'fast', signal)]
-    this.#copier = new KeyCopier(source, sides[1], () => options.onRefusedDumps())
+    this.#reader = new KeyReader(source)
+    this.#copier = new KeyCopier(sides[1], () => options.onRefusedDumps())
     this.#marks = new MarkReader(target)
     this.#writers = {
       adding: new KeyWriter(target, false, false, drafts),
@@ -98,19 +117,22 @@ export class Mirror {
 
   /**
    * @param haveChanged they are known to differ, so copies need not be compared first
-   * @returns the keys that were not level
+   * @returns the keys that were not equal
    */
   async update(keys: readonly Bytes[], haveChanged: boolean): Promise<Bytes[]> {
     const { own, replaces } = this.#options
     const { absent, present, unread } = await this.#lookAtTarget(keys)
-    const isCompared = ({ origin }: Former): boolean => !haveChanged || origin !== 'copy'
-    const findings = await this.differences([...present].flatMap(([key, former]) => (isCompared(former) ? [key] : [])))
+    const isCompared = (key: Bytes, { origin, type }: Former): boolean =>
+      origin !== 'copy' || !(haveChanged || (type === 'stream' && this.#mayLackIdmp(key)))
+    const findings = await this.differences(
+      [...present].flatMap(([key, former]) => (isCompared(key, former) ? [key] : [])),
+    )
     const [formers, taken, equal] = [new Map<Bytes, Former>(), new Array<Bytes>(), new Array<Mark>()]
     for (const [key, former] of present) {
       const [finding, isTargets] = [findings.get(key), former.origin === 'target']
       if (isTargets && finding === undefined) equal.push(asEqual(former.mark))
-      if (isCompared(former) && (finding === undefined || (finding.kind === 'extra' && isTargets)))
-        this.troubles.delete(key)
+      if (isCompared(key, former) && (finding === undefined || (finding.kind === 'extra' && isTargets)))
+        this.failures.delete(key)
       else if (!isTargets || replaces) formers.set(key, former)
       else taken.push(key)
     }
@@ -121,9 +143,9 @@ export class Mirror {
     return [...absent, ...formers.keys(), ...taken, ...unread]
   }
 
-  /** Call it before the source counts as whole again. Keys that are not level by then are still saved before they change. */
-  distrustTroubles(): void {
-    this.#unsaved = new Set(this.troubles.keys())
+  /** Call it before the source counts as whole again. Keys that are not equal by then are still saved before they change. */
+  distrustFailedKeys(): void {
+    this.#unsaved = new Set(this.failures.keys())
   }
 
   /** One reading of both sides, by the rules of a comparison. */
@@ -151,7 +173,7 @@ export class Mirror {
   }
 
   close(): void {
-    for (const part of [this.#copier, this.#marks, ...this.#sides]) part.close()
+    for (const part of [this.#reader, this.#marks, ...this.#sides]) part.close()
   }
 
   async #lookAtTarget(
@@ -160,7 +182,7 @@ export class Mirror {
     const look = { absent: new Array<Bytes>(), unread: new Array<Bytes>(), present: new Map<Bytes, Former>() }
     for (const [key, found] of keys.length === 0 ? [] : await this.#marks.read(keys)) {
       if ('mark' in found) {
-        look.present.set(key, { ...found, origin: this.#originOf(found.mark) })
+        look.present.set(key, { ...found, origin: this.#originOf(key, found) })
         this.#noteType(key, found.type)
       } else if (found.outcome === 'gone') look.absent.push(key)
       else {
@@ -171,18 +193,24 @@ export class Mirror {
     return look
   }
 
-  #originOf(mark: Mark): Origin {
+  /** No comparison shows that, so a stream that an earlier process has written is written once more. */
+  #mayLackIdmp(key: Bytes): boolean {
+    return !this.#writtenStreams.has(key) && this.#options.own.has(markOfName(key, WITH_IDMP))
+  }
+
+  #originOf(key: Bytes, { mark, type }: Marked): Origin {
     const { own } = this.#options
     if (own.has(mark)) return 'copy'
-    return own.has(asEqual(mark)) ? 'equal' : 'target'
+    return own.has(asEqual(mark)) || own.has(markOfName(key, type)) ? 'equal' : 'target'
   }
 
   /** @param formers of all the keys, or of none @returns the keys that were to be new, but are there */
   async #copy(keys: readonly Bytes[], formers: ReadonlyMap<Bytes, Former>): Promise<Bytes[]> {
     const [seals, marks, gone, kept] = [new Seals(), new Map<Bytes, Mark>(), new Array<Bytes>(), new Array<Bytes>()]
-    await this.#copier.copy(keys, {
+    const free = new Set<Bytes>()
+    await this.#copier.copy(this.#reader, keys, {
       writer: formers.size > 0 ? this.#writers.replacing : this.#writers.adding,
-      prepare: (pieces) => this.#prepare(pieces, { seals, marks, formers }),
+      prepare: (pieces) => this.#prepare(pieces, { seals, marks, formers, free }),
       record: (key, result) => {
         if (result.outcome === 'done') return this.#noteWritten(key, result, formers.get(key)?.mark, marks.get(key))
         if (result.outcome === 'gone') return void gone.push(key)
@@ -196,21 +224,21 @@ export class Mirror {
 
   async #prepare(
     pieces: readonly Piece[],
-    { seals, marks, formers }: { seals: Seals; marks: Map<Bytes, Mark>; formers: ReadonlyMap<Bytes, Former> },
+    { seals, marks, formers, free }: Batch,
   ): Promise<readonly (Piece | undefined)[]> {
     const complete: Mark[] = []
     for (const piece of pieces) {
       const mark = seals.add(piece)
+      if (isOpaque(piece)) complete.push(markOfName(piece.key, piece.type))
+      if (hasIdmp(piece)) complete.push(markOfName(piece.key, WITH_IDMP))
       if (mark === undefined) continue
       complete.push(mark)
       if (formers.size > 0) marks.set(piece.key, mark)
     }
     this.#options.own.add(complete)
     if (formers.size === 0) return pieces
-    const free = await this.#free(
-      pieces.flatMap(({ key, hasMore }) => (hasMore ? [] : [key])),
-      formers,
-    )
+    const last = pieces.flatMap(({ key, hasMore }) => (hasMore || free.has(key) ? [] : [key]))
+    for (const key of await this.#free(last, formers)) free.add(key)
     return pieces.map((piece) => (piece.hasMore || free.has(piece.key) ? piece : undefined))
   }
 
@@ -233,7 +261,8 @@ export class Mirror {
 
   /** For keys that the source no longer has. */
   async #drop(keys: readonly Bytes[], formers: ReadonlyMap<Bytes, Former>): Promise<void> {
-    for (const key of keys) for (const names of [this.troubles, this.losses, this.streams]) names.delete(key)
+    for (const key of keys)
+      for (const names of [this.failures, this.losses, this.streams, this.#writtenStreams]) names.delete(key)
     const copies = keys.filter((key) => (formers.get(key)?.origin ?? 'target') !== 'target')
     for (const key of await this.#unlink([...(await this.#free(copies, formers))])) {
       const { mark, expiresAtMs = Infinity } = formers.get(key)!
@@ -264,7 +293,8 @@ export class Mirror {
     if (former === undefined) this.addedCount++
     else if (!isSame) this.#options.own.retire(former)
     this.#noteType(key, written!.type)
-    if (this.troubles.size > 0) this.troubles.delete(key)
+    if (written!.type === 'stream' && !this.#writtenStreams.has(key)) this.#writtenStreams.add(detached(key))
+    if (this.failures.size > 0) this.failures.delete(key)
     const [loss] = losses.find(([finding, count]) => count > 0 && isGap(finding)) ?? []
     if (loss !== undefined) this.losses.set(detached(key), FINDING_TEXTS[loss])
     else if (this.losses.size > 0) this.losses.delete(key)
@@ -275,10 +305,14 @@ export class Mirror {
   }
 
   #fail(key: Bytes, reason: Message = ''): void {
-    this.troubles.set(detached(key), reason)
+    this.failures.set(detached(key), reason)
   }
 }
 
 function asEqual([first, second]: Mark): Mark {
   return [~first, second]
+}
+
+function hasIdmp({ value }: Piece): boolean {
+  return value.form === 'stream' && (value.state?.idmp ?? value.state?.idmpIdCount) !== undefined
 }

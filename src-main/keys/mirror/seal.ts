@@ -12,6 +12,7 @@ const SEED = 0x2f693b1d
 /** A dump has a shorter string as it is, after one byte with its length. */
 const PLAIN_LENGTH_BELOW = 64
 const STRING_HEAD_BYTES = 2
+const PLAIN_TYPES = ['string', 'hash', 'zset', 'list', 'set']
 
 /**
  * Recognizes a value that was written, on any server and in any encoding. It proves no equality: it leaves out what changes by itself or can't
@@ -30,8 +31,7 @@ export class Seal {
       piece.expiresAtMs === undefined ? '+' : '-',
       seededHash(value.form, this.#sum ^ this.#inOrder),
     )
-    const first = seededHash(piece.key, seal)
-    return [first, seededHash(piece.key, Math.imul(seal, SEED) ^ SEED) | 1]
+    return markOf(piece.key, seal)
   }
 
   #addValue(value: Value): void {
@@ -53,6 +53,20 @@ export class Seal {
   #addElement(words: readonly Bytes[]): void {
     this.#sum = (this.#sum + hashOf(words, SEED)) | 0
   }
+}
+
+/** A mark that says something of a key, whatever its value. */
+export function markOfName(key: Bytes, fact: string): Mark {
+  return markOf(key, seededHash(fact, ~SEED))
+}
+
+/** Whether only its server can read it. Its copy may then have another dump, or get one with time. */
+export function isOpaque({ type, value }: Piece): boolean {
+  return value.form === 'dump' && !PLAIN_TYPES.includes(type) && valueOfDump(value.bytes) === undefined
+}
+
+function markOf(key: Bytes, seal: number): Mark {
+  return [seededHash(key, seal), seededHash(key, Math.imul(seal, SEED) ^ SEED) | 1]
 }
 
 /** Takes the pieces of any keys, in the order of each. */

@@ -20,6 +20,7 @@ import type { Destination, Keyspace, NodeLabel } from './connections-data.ts'
 export interface ClusterConnectionsOptions extends OpenTarget {
   /** It must have taken its first snapshot. */
   readonly watch: Pick<TopologyWatch, 'topology' | 'hurry' | 'refresh' | 'lookup'>
+  readonly replyTimeoutMs?: number | undefined
 }
 
 const REPLY_TIMEOUT_MS = 10_000
@@ -50,7 +51,11 @@ export class ClusterConnections {
   constructor(
     options: ClusterConnectionsOptions,
     keyspace: Keyspace = { db: 0 },
-    pool = new NodePool({ path: options.path, credentials: options.credentials, commandTimeoutMs: REPLY_TIMEOUT_MS }),
+    pool = new NodePool({
+      path: options.path,
+      credentials: options.credentials,
+      commandTimeoutMs: options.replyTimeoutMs ?? REPLY_TIMEOUT_MS,
+    }),
     paces = new Map<string, Pace>(),
   ) {
     this.keyspace = keyspace

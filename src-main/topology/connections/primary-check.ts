@@ -6,6 +6,7 @@ import type { NodeConnection } from '../../client/node-connection.ts'
 import { PROMOTION_SHOWS_WITHIN_MS } from '../sentinel/primary-finder.ts'
 import type { ClusterConnections } from './cluster-connections.ts'
 import type { NodeLabel } from './connections-data.ts'
+import { replacedPrimaries } from './replaced-primaries.ts'
 import { hasPromotedReplica, isWatched, replicaCountAt } from './sentinel-signs.ts'
 
 interface Contact {
@@ -53,10 +54,12 @@ export class PrimaryCheck {
 
   /** Call it after the last command was answered. */
   async doubts(): Promise<Doubt[]> {
-    const isConfirmed = await this.#lookAfresh()
+    const [isConfirmed, replaced] = await Promise.all([this.#lookAfresh(), replacedPrimaries(this.#cluster)])
     const doubts = await Promise.all(
       [...this.#met.values()].map(async ({ node, contact }): Promise<Doubt[]> => {
-        const isDemoted = node.role === 'primary' && this.#cluster.labelAt(node).role === 'replica'
+        const isDemoted =
+          (node.role === 'primary' && this.#cluster.labelAt(node).role === 'replica') ||
+          replaced.some(({ nodeId }) => nodeId === node.nodeId)
         if (isDemoted || !this.#cluster.staysPrimary(node) || !(await this.#isSameProcess(node, await contact)))
           return [{ node, why: 'replaced' }]
         const why = isConfirmed ? await this.#doubtBySigns(node, await contact) : 'unconfirmed'

@@ -1,18 +1,23 @@
-import type { Bytes } from '../../shared/bytes.ts'
 import { usualMemoryBytes } from '../../engine/replication/rdb/payload-facts.ts'
+import type { WriteResult } from '../../keys/bulk/key-writer.ts'
+import type { StoredDump } from '../../keys/bulk/stored-dumps.ts'
+import { formatAddress } from '../../shared/address.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Message } from '../../shared/message.ts'
 import type { TribListener } from '../event.ts'
-import { LATEST_END_MS } from '../mover/far-expiries.ts'
+import { failureLines } from '../import/cluster/failed-keys.ts'
+import type { ImportSide } from '../import/cluster/open-side.ts'
+import { backupMessages } from '../messages/backup.ts'
+import { importMessages } from '../messages/import.ts'
 import type { MoveMeter } from '../mover/move-meter.ts'
-import { LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import { refuseStopped, TribRefusal } from '../refusal.ts'
-import type { TribNode } from '../trib-node.ts'
+import { keyText } from '../transcript/key-text.ts'
 import type { KeyFile } from './backup-folder.ts'
+import { DumpWriter } from './dump-writer.ts'
 import { batchesOf, expiredWords, livingKeys } from './key-files.ts'
 import type { KeyOwners } from './key-owners.ts'
 import type { OverwrittenValues } from './overwritten-values.ts'
-import type { StoredKey } from './stored-key.ts'
-import { backupMessages } from '../messages/backup.ts'
+import { leftMsOf, type StoredKey } from './stored-key.ts'
 
 export interface RestoreChoices {
   readonly replace?: boolean | undefined
@@ -31,9 +36,14 @@ export class KeyRestorer {
   /** Keys that have expired since the backup. */
   endedCount = 0
   private readonly owners: KeyOwners
+  private readonly target: ImportSide
   private readonly choices: RestoreChoices
+  /** By database. */
+  private readonly writers = new Map<number, DumpWriter>()
 
-  constructor(owners: KeyOwners, choices: RestoreChoices) {
+  /** @param target is closed with this */
+  constructor(owners: KeyOwners, target: ImportSide, choices: RestoreChoices) {
+    this.target = target
     this.owners = owners
     this.choices = choices
   }
@@ -61,6 +71,17 @@ export class KeyRestorer {
     return backupMessages.restored(this.keyCount, this.keptCount)
   }
 
+  /** Why it is not verified that the cluster has the values of the backup. */
+  get doubts(): Message[] {
+    const differing = new Map([...this.writers.values()].flatMap((writer) => [...writer.differing]))
+    return differing.size === 0 ? [] : [backupMessages.differAfterRestore(differing.size), ...failureLines(differing)]
+  }
+
+  close(): void {
+    for (const writer of this.writers.values()) writer.close()
+    this.target.close()
+  }
+
   private tellOthers(): void {
     const {
       endedCount,
@@ -73,44 +94,58 @@ export class KeyRestorer {
   private async take(keys: readonly StoredKey[], database: number): Promise<void> {
     const living = livingKeys(keys, this.choices)
     this.endedCount += keys.length - living.length
+    for (const dumps of withoutRepeats(living, this.choices.renewsTtl)) {
+      if (this.choices.replace === true) await this.save([...dumps.keys()], database)
+      this.count(await this.writerFor(database).write(dumps))
+    }
+  }
+
+  /** A write follows a redirect, so a key for which its owner sends one would be overwritten unsaved. */
+  private async save(keys: readonly Bytes[], database: number): Promise<void> {
     await Promise.all(
-      [...this.owners.group(living)].map(async ([owner, own]) => this.restoreAt(await owner.inDatabase(database), own)),
+      Array.from(this.owners.group(keys.map((key) => ({ key }))), async ([owner, own]) =>
+        this.choices.overwritten?.save(
+          await owner.inDatabase(database),
+          own.map(({ key }) => key),
+          'refuse',
+        ),
+      ),
     )
   }
 
-  private async restoreAt(node: TribNode, keys: readonly StoredKey[]): Promise<void> {
-    if (this.choices.replace === true)
-      await this.choices.overwritten?.save(
-        node,
-        keys.map(({ key }) => key),
-      )
-    const replies = await node.sendAll(
-      keys.map((key) => restoreCommand(key, this.choices)),
-      LONG_TIMEOUT_MS,
-    )
-    const refused = replies.find((reply) => reply.type === 'error' && !reply.message.includes('BUSYKEY'))
-    const busyCount = replies.filter((reply) => reply.type === 'error' && reply.message.includes('BUSYKEY')).length
-    this.keptCount += busyCount
-    this.keyCount += replies.filter(({ type }) => type !== 'error').length
-    if (refused?.type !== 'error') return
-    const advice = refused.message.startsWith('ASK ') ? backupMessages.closeSlotFirst : backupMessages.removeCauseFirst
-    throw new TribRefusal('COMMAND_FAILED', [
-      backupMessages.restoreRefused(node.name, refused.message, this.keyCount, advice),
-    ])
+  private writerFor(db: number): DumpWriter {
+    const { replace = false, signal, onEvent } = this.choices
+    const tell = (): void => onEvent({ kind: 'note', text: importMessages.copiedByCommands })
+    if (!this.writers.has(db))
+      this.writers.set(db, new DumpWriter(this.target.cluster.in({ db }), replace, signal, tell))
+    return this.writers.get(db)!
+  }
+
+  /** @throws TribRefusal for the first key that was not written */
+  private count(results: ReadonlyMap<Bytes, WriteResult>): void {
+    const { done = [], skipped = [], gone = [], ...others } = Object.groupBy(results, ([, { outcome }]) => outcome)
+    this.keyCount += done.length
+    this.keptCount += skipped.length
+    this.endedCount += gone.length
+    const [failed] = Object.values(others).flat()
+    if (failed === undefined) return
+    refuseStopped(this.choices.signal)
+    const [key, { at, reason = '' }] = failed
+    const node = at === undefined ? this.target.name : formatAddress(at)
+    throw new TribRefusal('COMMAND_FAILED', [backupMessages.notRestored(node, keyText(key), reason, this.keyCount)])
   }
 }
 
-export function restoreCommand(
-  { key, dump, ttlMs, endsAtMs }: StoredKey,
-  { replace, renewsTtl }: Pick<RestoreChoices, 'replace' | 'renewsTtl'>,
-): Bytes[] {
-  // To RESTORE, 0 means no expiry. So a key that expires this very moment gets a millisecond.
-  const leftMs = endsAtMs === undefined || renewsTtl === true ? ttlMs : Math.max(1, endsAtMs - Date.now())
-  return [
-    'RESTORE',
-    key,
-    String(Math.min(leftMs, LATEST_END_MS - Date.now())),
-    dump,
-    ...(replace === true ? ['REPLACE'] : []),
-  ]
+/** A file may have a key twice. Then its values are written in their order. */
+function* withoutRepeats(keys: readonly StoredKey[], renewsTtl = false): Generator<Map<Bytes, StoredDump>> {
+  let dumps = new Map<Bytes, StoredDump>()
+  for (const one of keys) {
+    if (dumps.has(one.key)) {
+      yield dumps
+      dumps = new Map()
+    }
+    const leftMs = leftMsOf(one, renewsTtl)
+    dumps.set(one.key, { dump: one.dump, expiresAtMs: leftMs === 0 ? undefined : Date.now() + leftMs })
+  }
+  yield dumps
 }

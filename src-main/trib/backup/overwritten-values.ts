@@ -29,11 +29,12 @@ export class OverwrittenValues {
   }
 
   /** Call it before these keys are written. @returns those that it has saved now @throws TribRefusal, ConnectFailure */
-  async save(owner: TribNode, keys: readonly Bytes[]): Promise<Bytes[]> {
+  async save(owner: TribNode, keys: readonly Bytes[], ifRedirected: 'skip' | 'refuse' = 'skip'): Promise<Bytes[]> {
     const saved = await keepAside(
       owner,
       keys.filter((key) => !this.saved.has(idOf(owner, key))),
       this.folder,
+      ifRedirected,
     )
     if (this.saved.size === 0 && saved.length > 0)
       this.onEvent({ kind: 'warning', text: backupMessages.overwrittenSaved(this.folder) })

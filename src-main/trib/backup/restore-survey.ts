@@ -9,6 +9,7 @@ import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { KeyFile } from './backup-folder.ts'
+import { ForeignDumps } from './foreign-dumps.ts'
 import { notWhole } from './key-counts.ts'
 import { batchesOf, livingKeys } from './key-files.ts'
 import type { KeyOwners } from './key-owners.ts'
@@ -33,10 +34,12 @@ export class RestoreSurvey {
   endedCount = 0
   hasExpiringFields = false
   readonly incoming: IncomingKeys
+  readonly foreign: ForeignDumps
   private readonly big: BigValues
   private readonly replace: boolean
 
-  private constructor(incoming: IncomingKeys, big: BigValues, replace: boolean) {
+  private constructor(incoming: IncomingKeys, foreign: ForeignDumps, big: BigValues, replace: boolean) {
+    this.foreign = foreign
     this.incoming = incoming
     this.big = big
     this.replace = replace
@@ -46,6 +49,7 @@ export class RestoreSurvey {
   static async of(files: readonly KeyFile[], owners: KeyOwners, choices: SurveyChoices): Promise<RestoreSurvey> {
     const survey = new RestoreSurvey(
       await IncomingKeys.for(owners),
+      new ForeignDumps(owners, choices.folder),
       await BigValues.at(owners.nodes[0]!, choices.settings),
       choices.replace === true,
     )
@@ -78,7 +82,7 @@ export class RestoreSurvey {
       keys.map(({ key }) => key),
     )
     const presentKeys = new Set(present)
-    this.incoming.addStored(owner, keys, presentKeys)
+    this.incoming.addStored(owner, keys, presentKeys, await this.foreign.among(owner, keys))
     this.big.refusePayloads(keys.filter(({ key }) => this.replace || !presentKeys.has(key)))
     this.keyCount += keys.length
     this.presentCount += present.length

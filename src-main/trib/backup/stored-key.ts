@@ -1,5 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { backupMessages } from '../messages/backup.ts'
+import { LATEST_END_MS } from '../mover/far-expiries.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 
@@ -15,6 +16,12 @@ export interface StoredKey {
   readonly ttlMs: number
   /** When it expires, in Unix milliseconds by the clock of the machine that made the backup. Older backups lack it. */
   readonly endsAtMs?: number | undefined
+}
+
+/** As RESTORE takes it, to which 0 means no expiry. So a key that expires this very moment gets a millisecond. */
+export function leftMsOf({ ttlMs, endsAtMs }: StoredKey, renewsTtl = false): number {
+  const leftMs = endsAtMs === undefined || renewsTtl ? ttlMs : Math.max(1, endsAtMs - Date.now())
+  return Math.min(leftMs, LATEST_END_MS - Date.now())
 }
 
 export interface KeyBatch {

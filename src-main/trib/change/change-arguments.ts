@@ -110,13 +110,14 @@ function placeArguments(option: string, places: Readonly<Record<string, string>>
   return formatPlaces(Object.entries(places)).flatMap((place) => [option, place])
 }
 
-function importArguments({ source, way, db = 0, isSentinel, primaryName }: WantedImport): string[] {
+function importArguments({ source, way, db = 0, isSentinel, primaryName, pattern }: WantedImport): string[] {
   return [
     ...(way === 'move' ? [] : [`--${way}`]),
     isSentinel === true ? '--from-sentinel' : '--from',
     formatAddress(source),
     ...(primaryName === undefined ? [] : ['--from-name', primaryName]),
     ...(db === 0 ? [] : ['--from-db', String(db)]),
+    ...(pattern === undefined ? [] : ['--match', pattern]),
   ]
 }
 

@@ -55,6 +55,8 @@ export interface ChangePreview {
   readonly steps: readonly { readonly do: string; readonly words: Message; readonly commands?: string }[]
   /** How many keys a backup, a restore or an import would take. */
   readonly keyCount?: number | undefined
+  /** Of an import whose keys pass through this process. */
+  readonly copyCost?: MoveCost | undefined
   /** The nodes of a new cluster as they will be. */
   readonly layout?: readonly NodeBlock[]
   readonly moves: readonly PlannedMove[]
@@ -123,6 +125,8 @@ export interface ChangeProgress {
   readonly awaitsSwitchOver?: boolean | undefined
   /** The last thing that it reported as done. */
   readonly result?: Message | undefined
+  /** The result says that it is not fully verified. */
+  readonly isUnverified?: boolean | undefined
   /** What was compared at the end. */
   readonly verified?: Verified | undefined
   /** Why it stopped or failed. */

@@ -46,6 +46,7 @@ export async function previewChange(
         ? [{ do: 'backup', words: stepMessages.saveKeys(wanted.folder), commands: 'SCAN, DUMP, PTTL' }]
         : shownSteps(steps, ways, (nodeId) => nodes.get(nodeId) ?? nodeId),
     keyCount: lastOf(events, 'key-count')?.keyCount,
+    copyCost: copyCostOf(events),
     layout: events.filter((event) => event.kind === 'planned-node'),
     moves: steps.flatMap((step) =>
       step.do === 'move-slots'
@@ -82,6 +83,11 @@ function shownSteps(
       step.do === 'move-slots' ? atomicCommands.get(`${nameOf(step.sourceId)} ${nameOf(step.targetId)}`) : undefined
     return { do: step.do, words: stepWords(step, nameOf), commands: atomic ?? commandsOfStep(step.do) }
   })
+}
+
+function copyCostOf(events: readonly TribEvent[]): MoveCost | undefined {
+  const { keyCount = 0, sizeBytes = 0, estimatedMs } = lastOf(events, 'key-count') ?? {}
+  return estimatedMs === undefined ? undefined : { keyCount, sizeBytes, estimatedMs }
 }
 
 /** By source and target. */

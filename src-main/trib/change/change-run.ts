@@ -167,6 +167,8 @@ export class ChangeRun {
       }
       case 'ok':
         return this.change({ result: event.text })
+      case 'warning':
+        return this.change(event.isVerdict ? { result: event.text, isUnverified: true } : {})
       case 'slot-moved':
         return this.change({ slotsMoved: this.state.slotsMoved + 1 })
       case 'settling':

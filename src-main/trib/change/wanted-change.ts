@@ -85,7 +85,7 @@ export type WantedChange =
       readonly isPartial?: boolean | undefined
     }
 
-/** Keys of a server outside the cluster. Only a live import can ask a sentinel for that server. */
+/** Keys of a server or of another cluster. Only a live import can ask a sentinel for that server. */
 export interface WantedImport {
   readonly kind: 'import'
   readonly source: NodeAddress
@@ -93,6 +93,8 @@ export interface WantedImport {
   readonly db?: number | undefined
   readonly isSentinel?: boolean | undefined
   readonly primaryName?: string | undefined
+  /** As SCAN's MATCH takes it. Without one, all keys. */
+  readonly pattern?: string | undefined
 }
 
 /**
@@ -155,12 +157,12 @@ export async function makeChange(wanted: WantedChange, request: ChangeRequest): 
 }
 
 function importAsWanted(
-  { source, way, db = 0, isSentinel = false, primaryName }: WantedImport,
+  { source, way, db = 0, isSentinel = false, primaryName, pattern }: WantedImport,
   request: ChangeRequest,
 ): Promise<unknown> {
   if (way === 'live')
-    return importLiveFrom({ ...request, source: { address: source, isSentinel, name: primaryName, db } })
-  return importKeysFrom({ ...request, source, db, copy: way === 'copy' })
+    return importLiveFrom({ ...request, pattern, source: { address: source, isSentinel, name: primaryName, db } })
+  return importKeysFrom({ ...request, source, db, pattern, copy: way === 'copy' })
 }
 
 /** Whether a change has no plan to keep: `fix` plans each repair on what the one before it left, and a backup only reads. */

@@ -120,7 +120,7 @@ export const LIVE = own(
   'copy while clients go on writing, follow their changes, and switch over when you say so',
 )
 export const COPY = option('copy', false, 'leave the keys at the source')
-export const MATCH = own('match', true, 'from a cluster: only the keys that match this pattern')
+export const MATCH = own('match', true, 'copy only the keys that match this pattern')
 export const FROM_DB = own('from-db', true, 'database at the source (default: 0)')
 export const PARTIAL = own('partial', false, 'also restore a backup that was not finished')
 export const RENEW_TTL = own(

@@ -70,7 +70,8 @@ async function runIn(session: TribSession, subcommand: Subcommand, console: Trib
     for (const option of args.replaced ?? [])
       console.problem(console.paint(`[WARNING] --${option} is given more than once. Only the last one counts.`))
     const planFile = args.options.get('plan')
-    return await (planFile === undefined ? subcommand.run(session) : runSavedPlan(planFile, session))
+    const exitCode = await (planFile === undefined ? subcommand.run(session) : runSavedPlan(planFile, session))
+    return session.isUnverified && !session.has('accept-missing-keys') ? 1 : exitCode
   } catch (error) {
     throw withAccessAdvice(error, session)
   } finally {

@@ -30,6 +30,8 @@ export class TribSession {
   readonly questions: Pick<TribConsole, 'ask'>
   /** What --from-connection and the like name. */
   readonly source: NamedTarget | undefined
+  /** The operation has ended, but says that its outcome is not fully verified. */
+  isUnverified = false
   private readonly cluster: NamedTarget | undefined
   private readonly console: TribConsole
   private readonly abort = new AbortController()
@@ -46,6 +48,7 @@ export class TribSession {
     const print = printer(args, console)
     this.onEvent = (event) => {
       if (event.kind === 'journal') this.stopAtSafePoints()
+      if (event.kind === 'warning' && event.isVerdict) this.isUnverified = true
       print(event)
     }
   }

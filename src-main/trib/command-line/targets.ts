@@ -63,7 +63,7 @@ export async function openSource(
   const ways = waysIn(args, 'from-')
   if (givenWays(ways).length === 0) return undefined
   const typed = addressesIn([options.get('from') ?? '', options.get('from-sentinel') ?? ''])
-  const source = await opened(console, 'from-', {
+  return opened(console, 'from-', {
     ...ways,
     seeds: typed,
     isSecond: true,
@@ -74,11 +74,6 @@ export async function openSource(
     guard: (cluster ?? console.access)?.path?.guard,
     needsSeed: namesServers(ways) && typed.length === 0,
   })
-  if (!source.isReadOnly) return source
-  source.path.close()
-  throw new TribRefusal('BAD_ARGUMENT', [
-    '[ERR] The source is a read-only connection. Every import, also with --copy or --live, sends it commands that can write.',
-  ])
 }
 
 /** Puts a node of the named cluster where the operands name none. */

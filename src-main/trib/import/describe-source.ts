@@ -103,7 +103,8 @@ export async function lookAtSource(
     if (isLive !== true) await refuseUnfitForMigrate(node, owners.nodes, onEvent)
     const incoming = await IncomingKeys.for(owners)
     await incoming.addServer(node, { replace, signal })
-    await incoming.refuseUnfit(node.name, { settings, onEvent })
+    const advice = (await refusesDumpsOf(owners.nodes[0]!, node)) ? importMessages.copyByCommands : undefined
+    await incoming.refuseUnfit(node.name, { settings, onEvent }, advice)
     const full = await fullNodeWarning(node)
     if (full !== undefined) onEvent({ kind: 'warning', text: full })
     await warnOfSettings(node, owners.nodes, onEvent)

@@ -4,7 +4,7 @@ import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import type { Message } from '../../shared/message.ts'
 import { exactText } from '../../shared/quoting/exact-text.ts'
 import { readKeys } from '../backup/key-reader.ts'
-import { restoreCommand } from '../backup/key-restorer.ts'
+import { leftMsOf } from '../backup/stored-key.ts'
 import { commandStatsOf } from '../command-calls.ts'
 import type { TribListener } from '../event.ts'
 import { importMessages } from '../messages/import.ts'
@@ -101,7 +101,9 @@ async function copyThroughThisMachine({ sender, receiver, key }: FirstKey): Prom
   const {
     stored: [stored],
   } = await readKeys(sender, [key], new Set())
-  return stored === undefined ? NO_KEY : receiver.send(restoreCommand(stored, { replace: true }), LONG_TIMEOUT_MS)
+  return stored === undefined
+    ? NO_KEY
+    : receiver.send(['RESTORE', stored.key, String(leftMsOf(stored)), stored.dump, 'REPLACE'], LONG_TIMEOUT_MS)
 }
 
 /** Undefined if this user may not ask, or the node has not even counted the EXISTS that it has just answered. */

@@ -15,6 +15,7 @@ import { refuseStopped } from '../refusal.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import { importMessages } from '../messages/import.ts'
 import type { TribNode } from '../trib-node.ts'
+import { openTarget } from './cluster/open-side.ts'
 import { dropEqualCopies } from './equal-copies.ts'
 import { namesOf } from './live/live-words.ts'
 
@@ -34,18 +35,23 @@ export async function restoreOverwritten(source: TribNode, context: OperationCon
     context.nodes.members.map(({ nodeId }) => nodeId),
     context,
   )
-  const restorer = new KeyRestorer(owners, { onEvent, signal, meter })
-  for (const folder of folders) {
-    // Clients may have used the room that these values had.
-    const { incoming, keyCount } = await RestoreSurvey.of(keyFilesIn(folder), owners, {
-      folder,
-      onEvent,
-      settings: context.settings,
-    })
-    await incoming.refuseUnfit(folder, context)
-    meter.expect(0, keyCount)
-    await restorer.restoreFiles(folder, keyFilesIn(folder))
+  const restorer = new KeyRestorer(owners, await openTarget(context), { onEvent, signal, meter })
+  try {
+    for (const folder of folders) {
+      // Clients may have used the room that these values had.
+      const { incoming, keyCount } = await RestoreSurvey.of(keyFilesIn(folder), owners, {
+        folder,
+        onEvent,
+        settings: context.settings,
+      })
+      await incoming.refuseUnfit(folder, context)
+      meter.expect(0, keyCount)
+      await restorer.restoreFiles(folder, keyFilesIn(folder))
+    }
+  } finally {
+    restorer.close()
   }
+  for (const text of restorer.doubts) verification?.doubt(text)
   onEvent({
     kind: 'note',
     text: `Of what the import had overwritten: ${english(restorer.summary)} The former values stay in ${folders.join(', ')}`,

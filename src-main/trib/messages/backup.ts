@@ -30,12 +30,19 @@ export const backupMessages = defineMessages('backup', {
     `[ERR] Node ${node} did not return key ${key}: ${reason}`,
   restored: (keyCount: number, keptCount: number) =>
     `${plural(keyCount, 'key')} restored, ${keptCount} already there and left alone.`,
-  closeSlotFirst: 'The slot is open: resume its move or run fix, and then restore again.',
-  removeCauseFirst: 'Remove the cause first.',
-  restoreRefused: (node: string, reason: string, keyCount: number, advice: string) => [
-    `[ERR] Node ${node} replied to RESTORE: ${reason}`,
-    `      ${plural(keyCount, 'key')} had been restored by then. ${advice}`,
+  notRestored: (node: string, key: string, reason: string, keyCount: number) => [
+    `[ERR] Node ${node} did not take key ${key}: ${reason}`,
+    `      ${plural(keyCount, 'key')} had been restored by then. Remove the cause first.`,
   ],
+  restoredByCommands: (keyCount: number) =>
+    `The cluster can't load the dumps of ${plural(keyCount, 'key')}, so values are written by commands, and read back.`,
+  streamsByCommands:
+    'Streams that are written by commands lose the idle times of their consumers, and the settings of XCFGSET.',
+  noCommandsFor: (key: string) => `      Commands can't write key ${key} from its dump either. Nothing was restored.`,
+  fieldsCannotExpire: (node: string, key: string) =>
+    `[ERR] Key ${key} has fields that expire, and node ${node} has no HPEXPIRE. Nothing was restored.`,
+  differAfterRestore: (keyCount: number) =>
+    `${plural(keyCount, 'key was', 'keys were')} not as in the backup when read back, unless a client has just written there.`,
   badLibraryLine: (line: number, fileName: string) =>
     `[ERR] Line ${line} of ${fileName} is not a function library of a backup.`,
   libraryDiffers: (name: string) =>

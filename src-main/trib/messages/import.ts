@@ -108,6 +108,8 @@ export const importMessages = defineMessages('import', {
   ],
   scriptsRan: (source: string) =>
     `Clients have run scripts at ${source}. Before Redis 7.0 these can still write there, and that is not copied.`,
+  scriptsUnknown: (source: string) =>
+    `Without INFO it is unknown whether clients run scripts at ${source}. Before Redis 7.0 these can still write there, and that is not copied.`,
   watchesNone: (sentinel: string) => `[ERR] Sentinel ${sentinel} watches no primary.`,
   watchesSeveral: (sentinel: string, names: string) =>
     `[ERR] Sentinel ${sentinel} watches several primaries: ${names}. Choose one with --from-name.`,
@@ -201,25 +203,32 @@ export const importMessages = defineMessages('import', {
   settingsBack: (node: string) => `${node} has its old settings again.`,
   stillLocked:
     '[ERR] These servers still refuse writes, or will when they are back, because they did not get their old settings:',
-  startAndRetry: '      Start them, and try again.',
+  startAndRetry: '      Start them or remove the cause, and try again.',
   lockedForOtherImport: (servers: string) =>
     `Another live import has switched over, so these servers go on refusing writes: ${servers}`,
   copyFromCluster: '      Keys are not moved out of a cluster. To copy them, give --copy or --live.',
-  patternNeedsCluster:
-    '[ERR] --match needs a cluster as the source. Keys › Bulk work copies the matching keys of any other.',
+  patternNeedsCopy: '[ERR] A server without cluster mode takes --match only with --copy, and without --live.',
+  readOnlySource:
+    '[ERR] The source is a read-only connection. A move deletes keys there, and --live locks it. --copy only reads it.',
+  noPrimaryBehind: (source: string) => `[ERR] ${source} leads to no primary whose keys could be copied.`,
+  primaryIsRead: (replica: string, primary: string) =>
+    `${replica} is a replica. The keys are read from its primary ${primary}.`,
+  copyByCommands: '      --copy without --live writes the values by commands instead.',
   sameCluster: (source: string) => `[ERR] ${source} is a node of this cluster itself.`,
   otherCluster: (node: string) => `[ERR] ${node} belongs to another cluster than when this import was planned.`,
   toCopy: (keys: string, size: string, duration: string, usesDumps: boolean) =>
-    `To copy and compare: about ${keys} keys, ${size}, ${usesDumps ? 'as dumps' : 'by commands'}, in about ${duration}.`,
+    `To copy and compare: about ${plural(keys, 'key')}, ${size}, ${usesDumps ? 'as dumps' : 'by commands'}, in about ${duration}.`,
   typesNotCarried: (types: string) =>
     `Keys of these types can't be carried over, since the cluster can't load them: ${types}`,
+  vectorSetsNotCompared:
+    "Vector sets are copied, but their copies have other dumps and can't be compared. The import then ends only with --accept-missing-keys.",
   fieldExpiriesNotCarried: "Hashes whose fields expire can't be carried over, since the cluster has no HPEXPIRE.",
   presentKeysCompared: (count: number, source: string) =>
     `The cluster has about ${plural(count, 'key')} of ${source} already. Those with other values stay, and keep the import from ending; --replace overwrites them.`,
   patternIsNotLocked: (source: string) =>
     `With a pattern, ${source} goes on taking writes after the switch-over. Stop the clients of these keys before you switch over.`,
   copyingCluster: (source: string, isFirst: boolean) =>
-    `${isFirst ? 'Copying the keys' : 'Going through all keys'} of the cluster at ${source}`,
+    `${isFirst ? 'Copying the keys' : 'Going through all keys'} of ${source}`,
   copiedByCommands: 'Dumps are refused, so values are copied by commands.',
   comparing: (source: string, target: string) => `Comparing the keys of ${source} with those of ${target}`,
   differsAfterCopy: 'It differs although it was just copied.',
@@ -234,11 +243,13 @@ export const importMessages = defineMessages('import', {
   feedBroken: (source: string) =>
     `A primary of ${source} was lost, added or emptied, or too many keys have changed. Going through all keys again.`,
   targetDisturbed: 'A primary of the cluster was replaced, added or emptied, or has evicted keys.',
+  targetWithoutInfo:
+    'Without INFO it is unknown whether a primary of the cluster was emptied, or has evicted keys, since the comparison.',
   sideChanged: 'One of the two clusters has changed meanwhile.',
   copyingAgain: (why: string) => `${why} Going through all keys again.`,
   notScanned: (node: string, reason: string) => `[ERR] The scan of ${node} did not finish. ${reason}`,
-  keysNotLevel: (count: number) => `${plural(count, 'key is', 'keys are')} not the same in both clusters.`,
-  acceptOrMend: '      Remove the cause and resume. To end the import as it is, resume with --accept-missing-keys.',
+  keysDiffer: (count: number) => `${plural(count, 'key is', 'keys are')} not the same on both sides.`,
+  fixOrAccept: '      Remove the cause and resume. To end the import as it is, resume with --accept-missing-keys.',
   notCompared: '[ERR] Not all keys could be compared.',
   stillWritten: (source: string) => `If clients still write to ${source}, stop them, or import with --live.`,
   librariesDiffer: 'Not every primary is known to have the function libraries of the source.',
@@ -261,8 +272,7 @@ export const importMessages = defineMessages('import', {
   ],
   clusterNotLocked: 'The old cluster still takes writes. What is written there from now on is not copied.',
   nothingMatches: (source: string, pattern: string) => `[ERR] No key of ${source} matches ${pattern}`,
-  noMigrateOptions:
-    'An import from a cluster sends no MIGRATE, so --pipeline, --timeout and --move-big-keys change nothing.',
+  noMigrateOptions: 'This import sends no MIGRATE, so --pipeline, --timeout and --move-big-keys change nothing.',
   sourceIsReplica: (source: string, primary: string) =>
     `${source} is a replica. Its primary ${primary} is copied, and takes no writes after the switch-over.`,
 })

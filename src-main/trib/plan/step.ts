@@ -240,7 +240,7 @@ export interface ImportLiveStep {
   readonly recordPath: string
 }
 
-/** Copies the keys of another cluster, once or until the user switches over, and compares them. */
+/** Copies the keys of another cluster, once or until the user switches over, and compares them. Once also those of a server that can't send them itself. */
 export interface ImportClusterStep {
   readonly do: 'import-cluster'
   /** The node that the user has named, and then all nodes with their ids. */

@@ -88,12 +88,21 @@ export class IncomingKeys {
     return new IncomingKeys(owners, new Map(shares))
   }
 
-  /** @param present those of the keys that the owner has already */
-  addStored(owner: TribNode, keys: readonly StoredKey[], present: ReadonlySet<Bytes>): void {
+  /**
+   * @param present those of the keys that the owner has already
+   * @param foreign those that go by commands
+   */
+  addStored(
+    owner: TribNode,
+    keys: readonly StoredKey[],
+    present: ReadonlySet<Bytes>,
+    foreign: ReadonlySet<StoredKey>,
+  ): void {
     const share = this.shares.get(owner)!
-    for (const { key, dump } of keys) {
+    for (const one of keys) {
+      const { key, dump } = one
       const format = formatOf(dump)
-      if (dump.length < (share.payloads.get(format)?.dump.length ?? Infinity))
+      if (!foreign.has(one) && dump.length < (share.payloads.get(format)?.dump.length ?? Infinity))
         share.payloads.set(format, { type: typeOfPayload(dump), dump })
       if (share.room !== undefined && !present.has(key))
         share.sizeBytes += KEY_OVERHEAD_BYTES + key.length + leastMemoryBytes(dump)
@@ -164,9 +173,10 @@ export class IncomingKeys {
   async refuseUnfit(
     sourceName: string,
     { settings, onEvent }: { readonly settings?: MoveSettings | undefined; readonly onEvent: TribListener },
+    ifUnreadable?: Message,
   ): Promise<void> {
     for (const [owner, { payloads, name, room, sizeBytes }] of this.shares) {
-      await refuseUnreadable(owner, [...payloads.values()], sourceName)
+      await refuseUnreadable(owner, [...payloads.values()], sourceName, ifUnreadable)
       for (const replica of this.owners.replicasOf(owner))
         if (!(await isLikeItsPrimary(replica, owner)))
           await refuseUnreadableAtReplica(replica, owner, [...payloads.values()], sourceName)

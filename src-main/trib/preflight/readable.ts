@@ -126,6 +126,11 @@ export function noWayBackWarning(source: TribNode, target: TribNode): Message {
   return preflightMessages.noRollback(source.name, target.name)
 }
 
+/** @throws ConnectFailure */
+export async function lacksFieldExpiry(node: TribNode): Promise<boolean> {
+  return replyItems(await node.send(['COMMAND', 'INFO', 'HPEXPIRE']))?.[0]?.type === 'nil'
+}
+
 async function lacksFunctions(node: TribNode): Promise<boolean> {
   return ((await serverFacts(node)).redisVersion ?? Infinity) < 7_000_000
 }
@@ -135,11 +140,13 @@ export async function refuseUnreadable(
   node: TribNode,
   payloads: readonly Payload[],
   sourceName: string,
+  advice?: Message,
 ): Promise<'readable' | 'unknown'> {
   const found = await readabilityAt(node, payloads)
   if (typeof found === 'string') return found
   throw new TribRefusal('TARGET_REFUSES', [
     preflightMessages.typeUnreadable(node.name, found.type, sourceName, found.reply),
+    ...(advice === undefined ? [] : [advice]),
   ])
 }
 

@@ -5,7 +5,7 @@ import { ClusterCopy, valuesPathOf } from '../import/cluster/cluster-copy.ts'
 import { copyLive } from '../import/cluster/cluster-switch-over.ts'
 import { copyOnce, type ImportEnd, type ImportRun } from '../import/cluster/import-run.ts'
 import { openSide } from '../import/cluster/open-side.ts'
-import { troubleLines } from '../import/cluster/troubles.ts'
+import { failureLines } from '../import/cluster/failed-keys.ts'
 import { CopyRecord, removeCopyRecord } from '../import/live/copy-record.ts'
 import { LiveLibraries } from '../import/live/live-libraries.ts'
 import { unlockSource } from '../import/live/source-unlock.ts'
@@ -64,13 +64,18 @@ async function copyAll(step: ImportClusterStep, record: CopyRecord, context: Ste
 
 function tellEnd(
   { step, sides, copy, context: { onEvent } }: ImportRun,
-  { equalCount, troubles, doubts }: ImportEnd,
+  { equalCount, failures, doubts }: ImportEnd,
 ): void {
   const warn = (text: Message): void => onEvent({ kind: 'warning', text })
   if (copy.otherCount > 0) warn(importMessages.targetHasOthers(copy.otherCount, sides.source.name))
-  if (troubles.size > 0) warn(importMessages.keysNotLevel(troubles.size))
-  for (const text of [...troubleLines(troubles), ...doubts]) warn(text)
-  if (troubles.size + doubts.length > 0) return warn(importMessages.notFullyVerified(equalCount, sides.source.name))
+  if (failures.size > 0) warn(importMessages.keysDiffer(failures.size))
+  for (const text of [...failureLines(failures), ...doubts]) warn(text)
+  if (failures.size + doubts.length > 0)
+    return onEvent({
+      kind: 'warning',
+      text: importMessages.notFullyVerified(equalCount, sides.source.name),
+      isVerdict: true,
+    })
   onEvent({ kind: 'ok', text: importMessages.allEqual(equalCount, sides.source.name, step.pattern, step.isLive) })
 }
 

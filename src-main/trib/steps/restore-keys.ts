@@ -5,6 +5,7 @@ import { KeyRestorer } from '../backup/key-restorer.ts'
 import { librariesToRestore } from '../backup/library-file.ts'
 import { OverwrittenValues } from '../backup/overwritten-values.ts'
 import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
+import { openTarget } from '../import/cluster/open-side.ts'
 import { ClusterSide } from '../import/live/cluster-side.ts'
 import { backupMessages } from '../messages/backup.ts'
 import type { StepSpec } from '../operation/operation-context.ts'
@@ -38,11 +39,19 @@ export const restoreKeys: StepSpec<RestoreKeysStep> = {
       libraries,
     })
     meter.expect(0, step.keyCount)
-    const restorer = new KeyRestorer(await KeyOwners.of(context), { ...step, onEvent, signal, meter, overwritten })
     const cluster = await ClusterSide.of(context)
     await cluster.hasChanged()
-    await restorer.restoreFiles(step.folder, files)
-    const isComplete = (await verification?.checkArrivals()) === true
+    const restorer = new KeyRestorer(await KeyOwners.of(context), await openTarget(context), {
+      ...step,
+      onEvent,
+      signal,
+      meter,
+      overwritten,
+    })
+    await restorer.restoreFiles(step.folder, files).finally(() => restorer.close())
+    const { doubts } = restorer
+    for (const text of doubts) verification?.doubt(text)
+    const isComplete = (await verification?.checkArrivals()) === true && doubts.length === 0
     // A primary that loses its latest writes may have overwritten values again, or other keys that hide the loss from the counts.
     if (await cluster.hasChanged()) throw new TribRefusal('COMMAND_FAILED', [backupMessages.primaryChangedInRestore])
     onEvent({ kind: isComplete ? 'ok' : 'note', text: restorer.summary })

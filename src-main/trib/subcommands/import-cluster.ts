@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import { readDatabases } from '../../topology/connections/databases.ts'
-import type { NodeAddress } from '../../shared/address.ts'
+import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import { formatCount, formatDecimalBytes } from '../../shared/format.ts'
 import type { Message } from '../../shared/message.ts'
 import { KeyOwners } from '../backup/key-owners.ts'
@@ -13,15 +13,18 @@ import { type ImportSide, openSide } from '../import/cluster/open-side.ts'
 import { withPrimaries } from '../import/cluster/source-nodes.ts'
 import { ClusterSurvey } from '../import/cluster/survey.ts'
 import { overwriteQuestion, warnOfSettings } from '../import/describe-source.ts'
-import { logInAtSource } from '../import/import-source.ts'
+import { connectSource, logInAtSource } from '../import/import-source.ts'
 import { ChangeFeed } from '../import/live/change-feed.ts'
 import { isClusterNode } from '../import/refuse-cluster-node.ts'
+import { isSourceReadOnly } from '../import/source-way.ts'
+import { refuseBarredSource } from '../managed-service.ts'
 import { importMessages } from '../messages/import.ts'
 import { DEFAULT_MOVE_SETTINGS } from '../mover/move-settings.ts'
 import type { ImportClusterStep } from '../plan/step.ts'
+import { refusesDumpsOf } from '../preflight/readable.ts'
 import { TribRefusal } from '../refusal.ts'
 import { durationText } from '../transcript/lines.ts'
-import type { TribNode } from '../trib-node.ts'
+import { allOrFirstFailure, type TribNode } from '../trib-node.ts'
 import { lockWarning } from '../import/live/lock-warning.ts'
 
 /** With the comparison, on a fast network. */
@@ -38,24 +41,37 @@ export interface ClusterSource {
   readonly replace?: boolean | undefined
 }
 
-/** @throws TribRefusal, also for a pattern with any other source; ConnectFailure */
-export async function isClusterSource(
-  address: NodeAddress,
-  request: ChangeRequest & Pick<ClusterSource, 'pattern'>,
-): Promise<boolean> {
-  const node = await logInAtSource({ ...address, db: 0 }, request.sourceAccess)
-  const isCluster = await isClusterNode(node).finally(() => node.close())
-  if (!isCluster) refusePattern(request)
-  return isCluster
+/** @throws TribRefusal, ConnectFailure */
+export async function isClusterSource(address: NodeAddress, { sourceAccess }: ChangeRequest): Promise<boolean> {
+  const node = await logInAtSource({ ...address, db: 0 }, sourceAccess)
+  return isClusterNode(node).finally(() => node.close())
 }
 
 /** @throws TribRefusal */
 export function refusePattern({ pattern }: Pick<ClusterSource, 'pattern'>): void {
-  if (pattern !== undefined) throw new TribRefusal('BAD_ARGUMENT', [importMessages.patternNeedsCluster])
+  if (pattern !== undefined) throw new TribRefusal('BAD_ARGUMENT', [importMessages.patternNeedsCopy])
+}
+
+/** Whether a server without cluster mode can't make this copy itself, with MIGRATE. @throws TribRefusal, ConnectFailure */
+export async function cannotMigrate(
+  { address, db, pattern }: ClusterSource,
+  view: ClusterView,
+  request: ChangeRequest,
+): Promise<boolean> {
+  const node = await connectSource({ ...address, db }, request.sourceAccess)
+  try {
+    const refusals = new KeyOwners(view.loaded).nodes.map((owner) => refusesDumpsOf(owner, node))
+    if (!(await allOrFirstFailure(refusals)).includes(true) && pattern === undefined && !isSourceReadOnly(request))
+      return false
+    await refuseBarredSource(node, request.sourceAccess ?? {}, true)
+    return true
+  } finally {
+    node.close()
+  }
 }
 
 /**
- * Copies the keys of another cluster, which keeps them.
+ * Copies the keys of another cluster, or once those of a server, through this process. The source keeps them.
  * @throws TribRefusal, ConnectFailure
  */
 export async function importCluster(
@@ -92,10 +108,14 @@ async function lookAtCluster(
     warn(importMessages.noMigrateOptions)
   const others = (await readDatabases(source.cluster)).filled.map(({ db }) => db).filter((db) => db !== wanted.db)
   if (others.length > 0) warn(importMessages.otherDatabases(others.join(', ')))
+  const { typedReplica, isCluster, servers } = source.cluster.destinationOf()
+  if (servers.length === 0) throw new TribRefusal('BAD_ARGUMENT', [importMessages.noPrimaryBehind(source.name)])
+  if (!isCluster && typedReplica !== undefined)
+    warn(importMessages.primaryIsRead(typedReplica, formatAddress(servers[0]!)))
   const owners = new KeyOwners(view.loaded)
   const survey = new ClusterSurvey(owners, wanted.pattern ?? '')
   await withPrimaries(source, async (primaries) => {
-    for (const primary of primaries) await survey.add(await primary.inDatabase(wanted.db))
+    for (const primary of primaries) await survey.add(await primary.inDatabase(wanted.db), isCluster)
     const libraries = await Promise.all(primaries.map((node) => librariesToCarry(node, onEvent)))
     await announceLibraries(new Map(libraries.flatMap((each) => [...each])), view, {
       replace: wanted.replace === true,
@@ -134,7 +154,12 @@ function tellEstimate(
 ): void {
   const keysPerSecond = Math.min(KEYS_PER_SECOND[usesDumps ? 'dumps' : 'commands'], settings?.keysPerSecond ?? Infinity)
   const durationMs = 1000 * Math.max(1, keyCount / keysPerSecond, sizeBytes / BYTES_PER_SECOND)
-  onEvent({ kind: 'key-count', keyCount: Math.round(keyCount) })
+  onEvent({
+    kind: 'key-count',
+    keyCount: Math.round(keyCount),
+    sizeBytes: Math.round(sizeBytes),
+    estimatedMs: Math.round(durationMs),
+  })
   onEvent({
     kind: 'note',
     text: importMessages.toCopy(

@@ -12,6 +12,7 @@ import { findSource, type WantedSource } from '../import/live/find-source.ts'
 import { lookAtSource, overwriteQuestion } from '../import/describe-source.ts'
 import { LiveSource } from '../import/live/live-source.ts'
 import { lockWarning } from '../import/live/lock-warning.ts'
+import { refuseReadOnlySource } from '../import/source-way.ts'
 import { importMessages } from '../messages/import.ts'
 import type { ImportLiveStep } from '../plan/step.ts'
 import { importCluster, isClusterSource, refusePattern } from './import-cluster.ts'
@@ -39,9 +40,10 @@ export function importLiveFrom(request: ImportLiveRequest): Promise<ChangeOutcom
     async (view) => {
       refuseUnhealthy(view, request, 'importing')
       const { address, db, isSentinel, name } = request.source
-      if (isSentinel || name !== undefined) refusePattern(request)
-      else if (await isClusterSource(address, request))
+      refuseReadOnlySource(request)
+      if (!isSentinel && name === undefined && (await isClusterSource(address, request)))
         return importCluster({ ...request, address, db, isLive: true }, view, request)
+      refusePattern(request)
       const access = { servers: sourceAccess, sentinels: sentinelAccess }
       const source = await findSource(request.source, access)
       if (source.sentinels !== undefined)

@@ -9,17 +9,18 @@ import {
   type ChangeRequest,
 } from '../change/change.ts'
 import { lookAtSource, overwriteQuestion } from '../import/describe-source.ts'
+import { refuseReadOnlySource } from '../import/source-way.ts'
 import { importMessages } from '../messages/import.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
-import { importCluster, isClusterSource } from './import-cluster.ts'
+import { cannotMigrate, importCluster, isClusterSource, refusePattern } from './import-cluster.ts'
 
 export interface ImportRequest extends ChangeRequest {
   readonly source: NodeAddress
   readonly db?: number | undefined
   readonly copy?: boolean | undefined
   readonly replace?: boolean | undefined
-  /** Only for a cluster. */
+  /** Only for a copy. */
   readonly pattern?: string | undefined
 }
 
@@ -35,11 +36,10 @@ export function importKeysFrom(request: ImportRequest): Promise<ChangeOutcome> {
     async (view) => {
       refuseUnhealthy(view, request, 'importing')
       onEvent({ kind: 'step', text: 'Connecting to the source Redis instance' })
-      if (await isClusterSource(source, request)) {
-        if (request.copy !== true)
-          throw new TribRefusal('BAD_ARGUMENT', [importMessages.sourceIsClusterNode, importMessages.copyFromCluster])
-        return importCluster({ ...request, address: source, db: request.db ?? 0, isLive: false }, view, request)
-      }
+      const wanted = { ...request, address: source, db: request.db ?? 0, isLive: false }
+      const isCluster = await isClusterSource(source, request)
+      if (request.copy !== true) refuseMove(isCluster, request)
+      else if (isCluster || (await cannotMigrate(wanted, view, request))) return importCluster(wanted, view, request)
       const movedKeysPath = join(request.journalFolder, `import-${randomBytes(8).toString('hex')}.keys`)
       const step: ImportKeysStep = {
         do: 'import-keys',
@@ -59,4 +59,11 @@ export function importKeysFrom(request: ImportRequest): Promise<ChangeOutcome> {
     },
     'import',
   )
+}
+
+function refuseMove(isCluster: boolean, request: ImportRequest): void {
+  if (isCluster)
+    throw new TribRefusal('BAD_ARGUMENT', [importMessages.sourceIsClusterNode, importMessages.copyFromCluster])
+  refusePattern(request)
+  refuseReadOnlySource(request)
 }

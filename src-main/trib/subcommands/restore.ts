@@ -72,9 +72,10 @@ export async function restore(request: RestoreRequest): Promise<ChangeOutcome> {
 }
 
 function announce(
-  { keyCount, presentCount, endedCount, hasExpiringFields }: RestoreSurvey,
+  { keyCount, presentCount, endedCount, hasExpiringFields, foreign }: RestoreSurvey,
   { renewsTtl, replace, isDryRun, onEvent }: RestoreRequest,
 ): void {
+  for (const text of foreign.remarks) onEvent({ kind: 'warning', text })
   if (replace === true && presentCount > 0)
     onEvent({
       kind: 'warning',

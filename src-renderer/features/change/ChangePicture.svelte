@@ -53,7 +53,9 @@
   </section>
 {/if}
 {#if preview.keyCount !== undefined}<p class="text-large text-strong" data-testid="change-total">
-    {i18n.messages.jobs.keys(preview.keyCount)}
+    {preview.copyCost === undefined
+      ? i18n.messages.jobs.keys(preview.keyCount)
+      : i18n.messages.jobs.import.total(preview.copyCost)}
   </p>{/if}
 {#if preview.layout?.length}<PlannedShards layout={preview.layout} />{/if}
 {#if preview.bigKeys.length > 0 || warnings.length > 0}

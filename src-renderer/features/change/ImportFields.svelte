@@ -104,3 +104,10 @@
   testId="change-database"
   onchoose={(db) => onchoose({ ...wanted, db })}
 />
+<TextField
+  label={text.pattern}
+  value={wanted.pattern ?? ''}
+  placeholder="*"
+  testId="change-pattern"
+  onchoose={(typed) => onchoose({ ...wanted, pattern: typed === '' || typed === '*' ? undefined : typed })}
+/>

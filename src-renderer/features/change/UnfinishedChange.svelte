@@ -59,6 +59,8 @@
 
 <style>
   .change {
+    /* Or a long reason would widen it, and push the buttons out of sight. */
+    contain: inline-size;
     display: flex;
     flex-wrap: wrap;
     align-items: center;

@@ -16,13 +16,16 @@ export type ChangeEffect =
   | 'restarted'
   | 'nothing'
   | JobEffect
-type JobEffect = 'live' | 'copy' | 'move' | 'clusterClients' | 'scanned' | 'kept' | 'overwritten'
+type JobEffect =
+  'live' | 'followed' | 'copy' | 'move' | 'compared' | 'clusterClients' | 'scanned' | 'kept' | 'overwritten'
 
 export function effectsOf(
   wanted: WantedChange,
   { steps, ways, moves }: Pick<ChangePreview, 'steps' | 'ways' | 'moves'>,
 ): ChangeEffect[] {
   if (wanted.kind === 'create') return []
+  if (wanted.kind === 'import' && steps.some((step) => step.do === 'import-cluster'))
+    return [wanted.way === 'live' && wanted.pattern !== undefined ? 'followed' : wanted.way, 'compared']
   if (wanted.kind === 'import') return [wanted.way, 'kept', 'clusterClients']
   if (wanted.kind === 'backup') return ['scanned']
   if (wanted.kind === 'restore') return [wanted.replace === true ? 'overwritten' : 'kept']

@@ -27,16 +27,18 @@ export function tellEnded(change: ChangeInfo, { connections, messages, notices }
   const tookMs = (change.endedAtMs ?? change.startedAtMs) - change.startedAtMs
   const isGood = change.status === 'done'
   const words = text.ended[endOf(change)](title)
-  const result =
-    change.result !== undefined && TELL_RESULT.includes(change.operationKind) ? [messages.render(change.result)] : []
   const { verified } = change
+  const isTold =
+    TELL_RESULT.includes(change.operationKind) || (change.operationKind === 'import' && verified === undefined)
+  const result = change.result !== undefined && isTold ? [messages.render(change.result)] : []
   const checked =
     verified === undefined ? [] : [text.verified.inShort(verified.isComplete, verified.keysBefore, verified.keysAfter)]
   const detail = isGood
     ? [name, formatDuration(tookMs), ...result, ...checked].join(' · ')
     : messages.render(change.message ?? '')
   // The strip shows what can be gone on with.
-  if (isGood) notices.tell(words, detail, verified?.isComplete === false ? 'warn' : 'ok')
+  if (isGood)
+    notices.tell(words, detail, verified?.isComplete === false || change.isUnverified === true ? 'warn' : 'ok')
   else if (!change.isUnfinished) notices.fail({ code: 'REFUSED', message: change.message ?? '' })
   if (!document.hasFocus() && 'Notification' in window && Notification.permission === 'granted')
     new Notification(words, { body: detail })

@@ -21,10 +21,13 @@ export const backupZh: Translations['backup'] = {
   expiryKeepsChanging: (node, key) => `节点 ${node} 的客户端不断更改 ${key} 的过期时间，因此无法读取它。`,
   keyNotReturned: (node, key, reason) => `节点 ${node} 没有返回键 ${key}：${reason}`,
   restored: (keyCount, keptCount) => `已恢复 ${keyCount} 个键，${keptCount} 个已存在并保持不变。`,
-  closeSlotFirst: '该槽正在迁移：请继续迁移或修复集群，然后重新恢复。',
-  removeCauseFirst: '请先排除原因。',
-  restoreRefused: (node, reason, keyCount, advice) =>
-    `${node} 对 RESTORE 的回复：${reason}。此前已恢复 ${keyCount} 个键。${advice}`,
+  notRestored: (node, key, reason, keyCount) =>
+    `节点 ${node} 未接受键 ${key}：${reason}。此前已恢复 ${keyCount} 个键。请先排除原因。`,
+  restoredByCommands: (keyCount) => `集群无法加载 ${keyCount} 个键的转储，因此改用命令写入这些值，并回读核对。`,
+  streamsByCommands: '用命令写入的流会丢失消费者的空闲时间和 XCFGSET 的设置。',
+  noCommandsFor: (key) => `也无法根据转储用命令写入键 ${key}。未恢复任何内容。`,
+  fieldsCannotExpire: (node, key) => `键 ${key} 含有会过期的字段，而节点 ${node} 没有 HPEXPIRE。未恢复任何内容。`,
+  differAfterRestore: (keyCount) => `回读时有 ${keyCount} 个键与备份不一致（除非客户端刚刚写入过）。`,
   badLibraryLine: (line, fileName) => `${fileName} 的第 ${line} 行已损坏。`,
   libraryDiffers: (name) => `备份中各主节点的函数库 ${name} 代码不同，将恢复第一份。`,
   separateSnapshots: '请把 RDB 文件和 nodes.json 放到单独的文件夹中。',

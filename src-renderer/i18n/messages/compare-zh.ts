@@ -39,6 +39,7 @@ export const compareZh: Translations['compare'] = {
   strayKeys: (count) => `有 ${count} 个键位于不负责其槽的节点上，客户端读不到它们。trib fix 可以移动它们。`,
   databasesUnknown: '有的主节点没有告知哪些数据库中有键。可以指定一个数据库，只比较它。',
   librariesUnknown: (node, reason) => `没有比较函数库，因为 FUNCTION LIST 在 ${node} 上失败：${reason}`,
+  primaryReplaced: (node) => `其他节点表示 ${node} 已被取代，但它自己并不知道。它的键可能已过时。`,
   maybeSameServers: '两侧有地址或 ID 相同的节点；没有 INFO，无法排除它们是相同的服务器。',
   otherDatabases: (side, db, others) => `${side}：只比较 ${db} 号数据库。这些数据库中也有键：${others}。`,
   expiredInFile: (path, count) => `${path}：有 ${count} 个键现在已经过期，视为不存在。`,

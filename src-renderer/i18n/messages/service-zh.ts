@@ -6,7 +6,6 @@ export const serviceZh: Translations['service'] = {
   openDialogAgain: (reason) => `${reason}请重新打开此对话框。`,
   jobConnectionClosed: '连接已关闭。',
   jobStillRunning: '任务仍在运行。',
-  sourceIsReadOnly: '该连接是只读的，而任何导入都会向源服务器发送可能写入的命令。',
   planExpired: '该计划已失效，请重新制定计划。',
   nothingToDo: '没有需要执行的操作。',
   noUnfinishedOperation: '它已经不存在了。',

@@ -1,6 +1,7 @@
 import { Cluster, Redis } from 'ioredis'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { clusterOf } from '../../integration/trib/import/cluster/lab.ts'
 import { WatchedSource } from '../../integration/trib/live-import/watched-source.ts'
 import { CHROMIUM } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
@@ -90,6 +91,44 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isMissing('redis-server', WHAT))('k
     await picturesOf(page, 'import-saved')
     await carryOut(page)
     expect([await cluster.get('cart:1'), await source.dbsize()]).toEqual(['full', 0])
+  })
+
+  it('are copied from another cluster by a pattern, and do not switch over when one differs', async () => {
+    const source = await clusterOf('redis-server', 3)
+    for (const key of ['item:1', 'item:2', 'other']) await source.redis.set(key, 'theirs')
+    const plan = async (way: string) => {
+      await page.getByTestId('action-import').click()
+      await fillIn(page, 'change-source', source.address(1))
+      await page.getByTestId(`change-way-${way}`).check()
+      await fillIn(page, 'change-pattern', 'item:*')
+      await page.getByRole('dialog').getByText("--match 'item:*'").waitFor()
+    }
+    await plan('copy')
+    expect(await planText(page)).toMatch(/About 2 keys, .*in about .*every key is compared/s)
+    await picturesOf(page, 'import-cluster')
+    await carryOut(page)
+    await page
+      .getByText(/Verified: all 2 keys/)
+      .first()
+      .waitFor()
+    await picturesOf(page, 'import-cluster-done')
+    expect([await cluster.get('item:2'), await cluster.get('other')]).toEqual(['theirs', null])
+    await cluster.set('item:1', 'ours')
+    await plan('live')
+    await startPlan(page)
+    await page.getByTestId('change-switch-over').click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Switch over' }).click()
+    await page.getByTestId('change-unfinished').getByText('1 key is not the same').waitFor()
+    await picturesOf(page, 'import-cluster-stopped')
+    await page.setViewportSize({ width: 1024, height: 700 })
+    const { x, width } = await page.getByTestId('change-details').boundingBox()
+    expect(x + width).toBeLessThanOrEqual(1024)
+    await page.setViewportSize({ width: 1440, height: 900 })
+    await page.getByTestId('change-take-back').click()
+    await page.getByTestId('finish-start').click()
+    await page.getByTestId('change-unfinished').waitFor({ state: 'detached' })
+    await endOfChange(page)
+    expect(await cluster.get('item:1')).toBe('ours')
   })
 
   it('follow a primary that sentinels watch until the user switches over, which can be taken back', async () => {

@@ -126,9 +126,11 @@ describe.skipIf(isMissing('redis-server', WHAT) || isMissing(SSHD, WHAT))(WHAT, 
       await node.call('set', 'a', value)
     }
     const plan = join(home, 'plan.json')
-    expect(await shell('trib import --yes --copy', 'shop', '', '--from-connection', 'old guarded')).toMatch(
-      /^1 .*read-only/,
-    )
+    const fromGuarded = (line: string) => shell(line, 'shop', '', '--from-connection', 'old guarded')
+    for (const line of ['trib import --yes', 'trib import --yes --live'])
+      expect(await fromGuarded(line)).toMatch(/^1 .*read-only/s)
+    expect(await fromGuarded('trib import --yes --copy --from-db 2')).toMatch(/^0 .*Verified: all 1 key/s)
+    expect([await nodes[2].call('getdel', 'a'), await source.call('get', 'a')]).toEqual(['meant', 'meant'])
     expect(await shell(`trib import --from-connection old --dry-run --plan-out ${plan}`, 'shop')).toMatch(/^0 /)
     expect(await shell(`trib import --yes --plan ${plan}`, 'shop')).toMatch(/^1 .*with --from-connection old\./s)
     expect(await shell(`trib import --yes --plan ${plan} --from-connection old`, 'shop')).toMatch(/^0 /)
@@ -138,7 +140,9 @@ describe.skipIf(isMissing('redis-server', WHAT) || isMissing(SSHD, WHAT))(WHAT, 
       'other',
     ])
     const journals = readdirSync(home, { recursive: true }).filter((name) => /import-.*\.jsonl$/.test(name))
-    expect(readFileSync(join(home, journals[0]), 'utf8')).toContain('--connection shop --from-connection old')
+    expect(readFileSync(join(home, journals.sort().at(-1)), 'utf8')).toContain(
+      '--connection shop --from-connection old',
+    )
   })
 
   it('goes on with a live import, and takes it back, only by the route that it began with', async () => {

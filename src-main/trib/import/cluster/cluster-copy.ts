@@ -9,6 +9,7 @@ import type { WalkProgress } from '../../../keys/walk/walk-data.ts'
 import { replyBytes } from '../../../resp/reply-value.ts'
 import { formatAddress } from '../../../shared/address.ts'
 import type { Bytes } from '../../../shared/bytes.ts'
+import type { Message } from '../../../shared/message.ts'
 import { bytesFromExact } from '../../../shared/quoting/exact-text.ts'
 import { importMessages } from '../../messages/import.ts'
 import { MoveMeter } from '../../mover/move-meter.ts'
@@ -16,14 +17,14 @@ import type { StepContext } from '../../operation/operation-context.ts'
 import { waitFor } from '../../operation/wait-joined.ts'
 import type { ImportClusterStep } from '../../plan/step.ts'
 import { refuseStopped, TribRefusal } from '../../refusal.ts'
-import { FAILOVER_MS } from './cluster-feed.ts'
+import { FAILOVER_MS, whyOutdated } from './failover-wait.ts'
 import type { ImportSide } from './open-side.ts'
 import { SavedValues } from './saved-values.ts'
-import { troubleRefusal } from './troubles.ts'
+import { failureRefusal } from './failed-keys.ts'
 
 export const KEYS_AT_ONCE = 1000
 /** Their names are kept in memory. */
-const MAX_TROUBLES = 100_000
+const MAX_FAILED_KEYS = 100_000
 /** Clients may well have deleted most of so few. */
 const FEW_KEYS = 10
 const RESHARD_MS = 24 * 3_600_000
@@ -80,7 +81,10 @@ export class ClusterCopy {
   }
 
   get keyCount(): number {
-    return [...this.#foundCounts.values()].reduce((sum, count) => sum + count, this.mirror.addedCount)
+    return [...this.#foundCounts.values()].reduce(
+      (sum, count) => sum + count,
+      this.mirror.addedCount - this.mirror.failures.size,
+    )
   }
 
   isChosen(key: Bytes): boolean {
@@ -94,17 +98,17 @@ export class ClusterCopy {
     await this.retry()
   }
 
-  /** @returns the keys that were not level @throws TribRefusal */
+  /** @returns the keys that were not equal @throws TribRefusal */
   async update(keys: readonly Bytes[], haveChanged: boolean): Promise<Bytes[]> {
-    const unlevel: Bytes[] = []
+    const differing: Bytes[] = []
     await this.#inPortions(keys, this.#changeMeter, async (some) => {
-      unlevel.push(...(await this.mirror.update(some, haveChanged)))
+      differing.push(...(await this.mirror.update(some, haveChanged)))
     })
-    return unlevel
+    return differing
   }
 
   retry(): Promise<Bytes[]> {
-    return this.update([...this.mirror.troubles.keys()], false)
+    return this.update([...this.mirror.failures.keys()], false)
   }
 
   /** Deletes the copies of keys that the source no longer has. @returns false if slots have moved meanwhile @throws TribRefusal */
@@ -128,8 +132,9 @@ export class ClusterCopy {
   untilAtRest(): Promise<void> {
     const clusters = [this.#sides.source.cluster, this.#sides.target.cluster]
     let before: string | undefined
-    const lackOf = async (): Promise<typeof importMessages.slotsMoving | undefined> => {
-      await Promise.all(clusters.map((cluster) => cluster.refreshTopology()))
+    const lackOf = async (): Promise<Message | undefined> => {
+      const why = (await Promise.all(clusters.map(whyOutdated))).find((each) => each !== undefined)
+      if (why !== undefined) return why
       const topologies = clusters.map(({ topology }) => topology)
       const now = JSON.stringify(topologies.map(({ shards }) => shards.map(({ slotRanges }) => slotRanges)))
       const isOpen = topologies.some(({ nodes }) =>
@@ -196,7 +201,7 @@ export class ClusterCopy {
         await act(some)
         refuseStopped(signal)
         meter.keysMoved(some.length)
-        if (this.mirror.troubles.size > MAX_TROUBLES) throw troubleRefusal(this.mirror.troubles, false)
+        if (this.mirror.failures.size > MAX_FAILED_KEYS) throw failureRefusal(this.mirror.failures, false)
       }
     }
   }

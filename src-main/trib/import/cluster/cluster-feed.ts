@@ -8,10 +8,8 @@ import type { OperationContext } from '../../operation/operation-context.ts'
 import { waitFor } from '../../operation/wait-joined.ts'
 import { ChangeFeed } from '../live/change-feed.ts'
 import { changesStreamsSilently } from '../live/silent-changes.ts'
+import { FAILOVER_MS, POLL_MS, whyOutdated } from './failover-wait.ts'
 import type { ImportSide } from './open-side.ts'
-
-export const FAILOVER_MS = 180_000
-const POLL_MS = 300
 
 /** Hears from all primaries of a cluster which keys change. */
 export class ClusterFeed {
@@ -56,6 +54,11 @@ export class ClusterFeed {
     return !this.#isBroken
   }
 
+  /** Asks other nodes too, since a primary that is cut off doesn't know that it has been replaced. */
+  async checkPrimaries(): Promise<void> {
+    if ((await whyOutdated(this.#source.cluster)) !== undefined) this.#isBroken = true
+  }
+
   /** What was told since the last call, and since when. */
   take(): { keys: Bytes[]; sinceMs: number | undefined } {
     const changes = [...this.#feeds.values()].map((feed) => feed.take())
@@ -85,7 +88,8 @@ export class ClusterFeed {
     const { cluster, access, name } = this.#source
     this.close()
     this.#isBroken = false
-    await cluster.refreshTopology()
+    const why = await whyOutdated(cluster)
+    if (why !== undefined) return why
     try {
       for (const { nodeId, host, port } of cluster.primaries) {
         // The node proves that it belongs to the cluster.

@@ -14,11 +14,11 @@ import {
   type ImportEnd,
   type ImportRun,
   refuseGaps,
-  refuseTroubles,
+  refuseFailures,
   unreplicated,
 } from './import-run.ts'
 import { ClusterLock } from './source-nodes.ts'
-import { isChanging, type Troubles } from './troubles.ts'
+import { isChanging, type Failures } from './failed-keys.ts'
 
 const ROUND_MS = 50
 const MAX_ATTEMPTS = 5
@@ -83,14 +83,14 @@ class SwitchOver {
       if (!(await this.#recheck())) return SOMETHING_MISSED
     if (compared.gaps.length > 0 && !this.#isLast) return { again: compared.gaps[0]! }
     refuseGaps(compared.gaps, context)
-    refuseTroubles(new Map([...this.#troubles].filter(([, why]) => !isChanging(why))), context)
+    refuseFailures(new Map([...this.#failures].filter(([, why]) => !isChanging(why))), context)
     await followLibraries(this.#run)
     return this.#endWrites(compared)
   }
 
-  get #troubles(): Troubles {
-    const { losses, troubles } = this.#run.copy.mirror
-    return new Map([...losses, ...troubles])
+  get #failures(): Failures {
+    const { losses, failures } = this.#run.copy.mirror
+    return new Map([...losses, ...failures])
   }
 
   /** @returns undefined if all keys must be gone through again */
@@ -109,7 +109,7 @@ class SwitchOver {
     }
   }
 
-  /** Afterwards only those keys are touched that were not level. @returns false if all keys must be gone through again */
+  /** Afterwards only those keys are touched that were not equal. @returns false if all keys must be gone through again */
   async #recheck(): Promise<boolean> {
     const { copy } = this.#run
     if (!(await this.#follower.catchUp(true))) return false
@@ -129,34 +129,34 @@ class SwitchOver {
     try {
       const isLocked = step.pattern === '' && (await lock.set(sides.source, record))
       if (!isLocked) context.onEvent({ kind: 'note', text: importMessages.waitingForQuiet(sides.source.name) })
-      if (!(await (isLocked ? this.#untilLevel() : this.#untilQuiet()))) return SOMETHING_MISSED
-      const troubles = new Map([...this.#unlevel(), ...this.#troubles])
-      refuseTroubles(troubles, context)
+      if (!(await (isLocked ? this.#untilEqual() : this.#untilQuiet()))) return SOMETHING_MISSED
+      const failures = new Map([...this.#stillDiffering(), ...this.#failures])
+      refuseFailures(failures, context)
       const doubts = [...gaps, ...(await followLibraries(this.#run)), ...(await unreplicated(this.#follower.watch!))]
+      if (this.#follower.watch!.isBlind) doubts.push(importMessages.targetWithoutInfo)
       if (isLocked) doubts.push(...(await lock.doubts()))
-      await sides.source.cluster.refreshTopology()
       if (!(await this.#follower.catchUp(true))) return SOMETHING_MISSED
       record.switched()
       if (isLocked) await lock.keep()
-      return { equalCount, troubles, doubts }
+      return { equalCount, failures, doubts }
     } finally {
       lock.close()
       if (!record.isSwitched) await unlockSource(record, 'resume', sides.source.access, context, 'cluster')
     }
   }
 
-  #unlevel(): Troubles {
+  #stillDiffering(): Failures {
     return new Map([...this.#touched].map((key) => [key, importMessages.differsAfterCopy]))
   }
 
-  #hasOnlyKnownTroubles(): boolean {
-    const troubles = this.#troubles
-    return [...this.#touched].every((key) => troubles.has(key))
+  #hasOnlyKnownFailures(): boolean {
+    const failures = this.#failures
+    return [...this.#touched].every((key) => failures.has(key))
   }
 
   /** A server tells of a write after it has answered others of the same moment, so there are at least two rounds. */
-  async #untilLevel(): Promise<boolean> {
-    for (let round = 0; round < 2 || (round < MAX_ROUNDS && !this.#hasOnlyKnownTroubles()); round++)
+  async #untilEqual(): Promise<boolean> {
+    for (let round = 0; round < 2 || (round < MAX_ROUNDS && !this.#hasOnlyKnownFailures()); round++)
       if (!(await this.#recheck())) return false
     return true
   }
@@ -168,7 +168,7 @@ class SwitchOver {
     for (let [writeCount, sinceMs] = [-1, 0]; ; await delay(ROUND_MS)) {
       if (!(await this.#follower.catchUp())) return false
       if (writeCount !== copy.mirror.writeCount) [writeCount, sinceMs] = [copy.mirror.writeCount, performance.now()]
-      else if (performance.now() - sinceMs > QUIET_MS) return this.#untilLevel()
+      else if (performance.now() - sinceMs > QUIET_MS) return this.#untilEqual()
       if (performance.now() - startedAtMs > QUIET_TIMEOUT_MS)
         throw new TribRefusal('MOVE_FAILED', [importMessages.neverQuiet(sides.source.name)])
     }

@@ -19,6 +19,8 @@ const LIVE_LAG_MS = 1000
 
 export interface Compared {
   readonly equalCount: number
+  /** Those of the differing keys that could not be compared, which another copy would not change. */
+  readonly unchecked: ReadonlySet<Bytes>
   /** Keys that differ, could not be read, or kept changing. */
   readonly differing: ReadonlyMap<Bytes, Message>
   /** Why keys may have been missed. */
@@ -32,10 +34,11 @@ export async function compareSides(
   { onEvent, signal }: StepContext,
 ): Promise<Compared> {
   onEvent({ kind: 'step', text: importMessages.comparing(source.name, target.name) })
-  const differing = new Map<Bytes, Message>()
+  const [differing, unchecked] = [new Map<Bytes, Message>(), new Set<Bytes>()]
   const take = (differences: readonly Difference[]): void => {
     for (const { name, kind, detail } of differences)
       if (!isDraft(name)) differing.set(bytesFromExact(name), sharedMessages.about(kind, detail))
+    for (const { name, kind } of differences) if (kind === 'unchecked') unchecked.add(bytesFromExact(name))
     if (differing.size > MAX_LISTED) comparison.stop()
   }
   const comparison = new Comparison(
@@ -56,5 +59,5 @@ export async function compareSides(
   const { state, summary = '', equalKeyCount, gaps } = comparison.report
   if (gaps.some((gap) => hasCode(gap, compareMessages.noneChosen)))
     throw new TribRefusal('BAD_ARGUMENT', [importMessages.nothingMatches(source.name, pattern)])
-  return { equalCount: equalKeyCount, differing, gaps: state === 'failed' ? [summary] : gaps }
+  return { equalCount: equalKeyCount, differing, unchecked, gaps: state === 'failed' ? [summary] : gaps }
 }

@@ -6,12 +6,12 @@ import { KEYS_AT_ONCE } from './cluster-copy.ts'
 import { ClusterFeed } from './cluster-feed.ts'
 import type { ImportRun } from './import-run.ts'
 import { TargetWatch } from './target-watch.ts'
-import { isChanging, troubleLines } from './troubles.ts'
+import { isChanging, failureLines } from './failed-keys.ts'
 
 /** Between two questions about what no server tells of. */
 const ASK_EVERY_MS = 2000
 
-/** Keeps the target level with a source that is being written. */
+/** Keeps the target in sync with a source that is being written. */
 export class Follower {
   /** While it is set, it gets every key that is written or deleted. */
   touched: Set<Bytes> | undefined
@@ -22,7 +22,7 @@ export class Follower {
   /** No copy is older than this feed. */
   #isFollowing = false
   #askedAtMs = 0
-  #toldTroubleCount = 0
+  #toldFailureCount = 0
 
   constructor(run: ImportRun) {
     this.#run = run
@@ -42,12 +42,12 @@ export class Follower {
       this.#feed = await ClusterFeed.open(sides.source, context)
     }
     if (this.watch !== undefined) return
-    this.watch = await TargetWatch.begin(sides.target.cluster)
+    this.watch = await TargetWatch.begin(sides.target.cluster, context)
     await this.#feed.mayStreamsHaveChanged()
     await copy.all()
     // A key that the source had lost may have been written anew behind the scan, which then only the feed tells.
     if (!(await this.catchUp())) return
-    if (!this.#isFollowing) copy.mirror.distrustTroubles()
+    if (!this.#isFollowing) copy.mirror.distrustFailedKeys()
     this.#isFollowing = true
     context.onEvent({ kind: 'note', text: importMessages.following(copy.keyCount, sides.source.name) })
   }
@@ -85,17 +85,18 @@ export class Follower {
 
   async #askAround(): Promise<void> {
     const { copy, context } = this.#run
-    if (await this.watch!.isDisturbed(context.settings.allowsEviction === true)) {
+    const isDisturbed = this.watch!.isDisturbed(context.settings.allowsEviction === true)
+    if ((await Promise.all([isDisturbed, this.#feed!.checkPrimaries()]))[0]) {
       context.onEvent({ kind: 'warning', text: importMessages.copyingAgain(importMessages.targetDisturbed) })
       this.watch = undefined
       return
     }
     if (await this.#feed!.mayStreamsHaveChanged()) this.#note(await copy.update([...copy.mirror.streams], false))
     this.#note(await copy.retry())
-    const troubles = new Map([...copy.mirror.losses, ...copy.mirror.troubles].filter(([, why]) => !isChanging(why)))
-    if (troubles.size > this.#toldTroubleCount)
-      for (const text of troubleLines(troubles)) context.onEvent({ kind: 'warning', text })
-    this.#toldTroubleCount = troubles.size
+    const failures = new Map([...copy.mirror.losses, ...copy.mirror.failures].filter(([, why]) => !isChanging(why)))
+    if (failures.size > this.#toldFailureCount)
+      for (const text of failureLines(failures)) context.onEvent({ kind: 'warning', text })
+    this.#toldFailureCount = failures.size
     this.#askedAtMs = performance.now()
   }
 

@@ -11,7 +11,7 @@ import type { ClusterCopy, ImportSides } from './cluster-copy.ts'
 import { compareSides } from './compare-sides.ts'
 import { withPrimaries } from './source-nodes.ts'
 import { TargetWatch } from './target-watch.ts'
-import { troubleRefusal, type Troubles } from './troubles.ts'
+import { failureRefusal, type Failures } from './failed-keys.ts'
 
 const MAX_ATTEMPTS = 3
 
@@ -29,7 +29,7 @@ export interface ImportEnd {
   /** By the comparison. */
   readonly equalCount: number
   /** What the user has chosen to go without. */
-  readonly troubles: Troubles
+  readonly failures: Failures
   /** Why it is not verified that the target has everything. */
   readonly doubts: readonly Message[]
 }
@@ -38,29 +38,29 @@ export interface ImportEnd {
 export async function copyOnce(run: ImportRun): Promise<ImportEnd> {
   const { step, sides, context, copy } = run
   for (let attempt = 1; ; attempt++) {
-    const watch = await TargetWatch.begin(sides.target.cluster)
+    const watch = await TargetWatch.begin(sides.target.cluster, context)
     await copy.all()
     const isDisturbed = (): Promise<boolean> => watch.isDisturbed(context.settings.allowsEviction === true)
     if (attempt < MAX_ATTEMPTS && (await isDisturbed())) continue
     const doubts = await followLibraries(run)
-    const troubles = new Map([...copy.mirror.losses, ...copy.mirror.troubles])
-    refuseTroubles(troubles, context)
-    const { equalCount, differing, gaps } = await compareSides(step, sides, context)
+    const failures = new Map([...copy.mirror.losses, ...copy.mirror.failures])
+    refuseFailures(failures, context)
+    const { equalCount, differing, unchecked, gaps } = await compareSides(step, sides, context)
     const why = [...gaps, ...((await isDisturbed()) ? [importMessages.targetDisturbed] : [])]
-    const hasNews = [...differing.keys()].some((key) => !troubles.has(key))
+    const hasNews = [...differing.keys()].some((key) => !failures.has(key) && !unchecked.has(key))
     if (attempt < MAX_ATTEMPTS && (why.length > 0 || hasNews)) {
       context.onEvent({
         kind: 'note',
-        text: importMessages.copyingAgain(why[0] ?? importMessages.keysNotLevel(differing.size)),
+        text: importMessages.copyingAgain(why[0] ?? importMessages.keysDiffer(differing.size)),
       })
       continue
     }
     if (hasNews) context.onEvent({ kind: 'warning', text: importMessages.stillWritten(sides.source.name) })
-    refuseTroubles(differing, context)
+    refuseFailures(differing, context)
     refuseGaps(why, context)
     return {
       equalCount,
-      troubles: new Map([...differing, ...troubles]),
+      failures: new Map([...differing, ...failures]),
       doubts: [...doubts, ...why, ...(await unreplicated(watch))],
     }
   }
@@ -84,8 +84,8 @@ export async function unreplicated(watch: TargetWatch): Promise<Message[]> {
 }
 
 /** @throws TribRefusal unless the user goes on without them */
-export function refuseTroubles(troubles: Troubles, { acceptsMissingKeys }: StepContext): void {
-  if (troubles.size > 0 && acceptsMissingKeys !== true) throw troubleRefusal(troubles)
+export function refuseFailures(failures: Failures, { acceptsMissingKeys }: StepContext): void {
+  if (failures.size > 0 && acceptsMissingKeys !== true) throw failureRefusal(failures)
 }
 
 /** @throws TribRefusal unless the user goes on without a whole comparison */
@@ -94,6 +94,6 @@ export function refuseGaps(gaps: readonly Message[], { acceptsMissingKeys }: Ste
   throw new TribRefusal('KEYS_MISSING', [
     importMessages.notCompared,
     ...gaps.map((gap) => tribMessages.detail(gap)),
-    importMessages.acceptOrMend,
+    importMessages.fixOrAccept,
   ])
 }

@@ -3,14 +3,21 @@ import { formatAddress, type NodeAddress } from '../../../shared/address.ts'
 import { ClusterConnections } from '../../../topology/connections/cluster-connections.ts'
 import { TopologyWatch } from '../../../topology/topology-watch.ts'
 import { importMessages } from '../../messages/import.ts'
+import { LONG_TIMEOUT_MS } from '../../mover/slot-commands.ts'
+import type { OperationContext } from '../../operation/operation-context.ts'
 import { TribRefusal } from '../../refusal.ts'
 
-/** The source or the target of an import from a cluster. */
+/** The source or the target of a copy. */
 export interface ImportSide {
   readonly name: string
   readonly cluster: ClusterConnections
   readonly access: NodeAccess
   close(): void
+}
+
+/** The cluster of an operation, for dumps of any size. @throws TribRefusal, ConnectFailure */
+export function openTarget({ nodes, access }: Pick<OperationContext, 'nodes' | 'access'>): Promise<ImportSide> {
+  return openSide(nodes.members, 0, access, LONG_TIMEOUT_MS)
 }
 
 /**
@@ -21,11 +28,12 @@ export async function openSide(
   nodes: readonly (NodeAddress & { readonly nodeId?: string })[],
   db: number,
   given: NodeAccess,
+  replyTimeoutMs?: number,
 ): Promise<ImportSide> {
   const [seed, ...moreSeeds] = nodes.map(({ host, port }) => ({ host, port }))
   const access = { credentials: given.credentials, path: pathOf({ ...given, seed: seed!, followForeignHosts: true }) }
   const target = { ...access, seed: seed!, moreSeeds }
-  const watch = new TopologyWatch(target)
+  const watch = new TopologyWatch({ ...target, allowStandalone: true })
   try {
     const { nodes: members, viewOf } = await watch.start()
     const knownIds = nodes.flatMap(({ nodeId }) => nodeId ?? [])
@@ -35,7 +43,7 @@ export async function openSide(
     watch.stop()
     throw error
   }
-  const cluster = new ClusterConnections({ ...target, watch }, { db }).pinned()
+  const cluster = new ClusterConnections({ ...target, watch, replyTimeoutMs }, { db }).pinned()
   const close = (): void => {
     cluster.close()
     watch.stop()

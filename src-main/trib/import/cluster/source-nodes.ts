@@ -6,7 +6,7 @@ import type { StepContext } from '../../operation/operation-context.ts'
 import { refuseThreadedWrites } from '../../preflight/threaded-writes.ts'
 import { allOrFirstFailure, connectAll, TribNode } from '../../trib-node.ts'
 import type { CopyRecord } from '../live/copy-record.ts'
-import { refuseRunningScripts, unstoppedScripts } from '../live/script-calls.ts'
+import { refuseRunningScripts, scriptDoubt } from '../live/script-calls.ts'
 import { keepSettings, lockWrites, type OldSetting, writeSettingsOf } from '../live/source-lock.ts'
 import type { ImportSide } from './open-side.ts'
 
@@ -56,9 +56,8 @@ export class ClusterLock {
 
   /** Why clients may still write. @throws ConnectFailure */
   async doubts(): Promise<Message[]> {
-    for (const node of this.#settings.keys())
-      if ((await unstoppedScripts(node)) > 0) return [importMessages.scriptsRan(node.name)]
-    return []
+    const doubts = await Promise.all([...this.#settings.keys()].map(scriptDoubt))
+    return doubts.filter((doubt) => doubt !== undefined).slice(0, 1)
   }
 
   /** Makes it outlast a restart. */

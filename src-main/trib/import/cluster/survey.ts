@@ -1,17 +1,17 @@
 import { GlobPattern } from '../../../engine/commands/arguments/glob-pattern.ts'
 import { stateAt } from '../../../keys/bulk/source-state.ts'
 import { LENGTH_COMMANDS } from '../../../keys/values/key-head.ts'
-import { replyItems } from '../../../resp/reply-value.ts'
 import type { Bytes } from '../../../shared/bytes.ts'
 import type { Message } from '../../../shared/message.ts'
 import { bytesFromExact, exactText } from '../../../shared/quoting/exact-text.ts'
 import { slotsOf } from '../../../shared/slots.ts'
 import type { KeyOwners } from '../../backup/key-owners.ts'
 import { countsBySlot, lookAtKeys, sampleNames } from '../../key-sample.ts'
+import { listedKeys } from '../../key-scan.ts'
 import { importMessages } from '../../messages/import.ts'
 import { keySizes } from '../../mover/key-sizes.ts'
 import { countSelected, LONG_TIMEOUT_MS } from '../../mover/slot-commands.ts'
-import { mostPayloadBytes, type Payload, readabilityAt } from '../../preflight/readable.ts'
+import { lacksFieldExpiry, mostPayloadBytes, type Payload, readabilityAt } from '../../preflight/readable.ts'
 import { bytesPerKey, refuseWithoutRoom, roomAt, smallestReplica, unknownRoom } from '../../preflight/room.ts'
 import { whatIsThere } from '../../safe-deletion.ts'
 import type { TribNode } from '../../trib-node.ts'
@@ -19,8 +19,30 @@ import type { ImportSide } from './open-side.ts'
 
 /** Of each primary. */
 const SAMPLE_KEYS = 3000
+const VECTOR_SET = 'vectorset'
 
-/** What a cluster would send to another one, judged by a sample that is spread over its slots. */
+interface Sample {
+  readonly sample: readonly Bytes[]
+  readonly keyCount: number
+}
+
+async function sampleOfSlots(primary: TribNode): Promise<Sample> {
+  const slots = slotsOf((await primary.view()).myself.slotRanges)
+  const counts = await countSelected(primary, slots)
+  const sample: Bytes[] = []
+  for await (const { database, names } of sampleNames(primary, countsBySlot(slots, counts), SAMPLE_KEYS))
+    if (database === primary) sample.push(...names)
+  return { sample, keyCount: counts.reduce((sum, count) => sum + count, 0) }
+}
+
+async function sampleOfScan(server: TribNode): Promise<Sample> {
+  const sample: Bytes[] = []
+  for await (const keys of listedKeys(server))
+    if (sample.push(...keys) >= SAMPLE_KEYS) return { sample, keyCount: await server.databaseSize() }
+  return { sample, keyCount: sample.length }
+}
+
+/** What a source would send to a cluster, judged by a sample. */
 export class ClusterSurvey {
   keyCount = 0
   sizeBytes = 0
@@ -38,13 +60,9 @@ export class ClusterSurvey {
   }
 
   /** @param primary with the source's database selected @throws TribRefusal, ConnectFailure */
-  async add(primary: TribNode): Promise<void> {
-    const slots = slotsOf((await primary.view()).myself.slotRanges)
-    const counts = await countSelected(primary, slots)
-    const sample: Bytes[] = []
-    for await (const { database, names } of sampleNames(primary, countsBySlot(slots, counts), SAMPLE_KEYS))
-      if (database === primary) sample.push(...names)
-    const scale = counts.reduce((sum, count) => sum + count, 0) / Math.max(1, sample.length)
+  async add(primary: TribNode, isCluster: boolean): Promise<void> {
+    const { sample, keyCount } = await (isCluster ? sampleOfSlots(primary) : sampleOfScan(primary))
+    const scale = keyCount / Math.max(1, sample.length)
     const keys = sample.filter((key) => this.#pattern.matches(key))
     const [sizes, usualBytes, mostBytes] = [
       await keySizes(primary, keys),
@@ -79,6 +97,7 @@ export class ClusterSurvey {
         if (typeof (await readabilityAt(owner, [payload])) !== 'string') refused.add(payload.type)
     const lost = [...refused].filter((type) => !LENGTH_COMMANDS.has(type) || type === 'array')
     const warnings = lost.length === 0 ? [] : [importMessages.typesNotCarried(lost.map(exactText).join(', '))]
+    if (this.#payloads.has(VECTOR_SET) && !refused.has(VECTOR_SET)) warnings.push(importMessages.vectorSetsNotCompared)
     const states = await Promise.all(cluster.primaries.map((node) => stateAt(cluster, node)))
     if (states.some((state) => state?.hasExpiringFields) && (await this.#lacksFieldExpiry()))
       warnings.push(importMessages.fieldExpiriesNotCarried)
@@ -86,8 +105,7 @@ export class ClusterSurvey {
   }
 
   async #lacksFieldExpiry(): Promise<boolean> {
-    const replies = await Promise.all(this.#owners.nodes.map((node) => node.send(['COMMAND', 'INFO', 'HPEXPIRE'])))
-    return replies.some((reply) => replyItems(reply)?.[0]?.type === 'nil')
+    return (await Promise.all(this.#owners.nodes.map(lacksFieldExpiry))).includes(true)
   }
 
   async #addShare(owner: TribNode, keys: readonly { key: Bytes; sizeBytes: number }[], scale: number): Promise<void> {

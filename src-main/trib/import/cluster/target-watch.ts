@@ -1,9 +1,12 @@
 import { ask } from '../../../keys/bulk/ask.ts'
-import { type SourceState, stateAt, wipesBetween } from '../../../keys/bulk/source-state.ts'
+import { type SourceState, stateAt, wereReset, wipesBetween } from '../../../keys/bulk/source-state.ts'
 import { replyBytes } from '../../../resp/reply-value.ts'
 import { formatAddress } from '../../../shared/address.ts'
 import type { ClusterConnections } from '../../../topology/connections/cluster-connections.ts'
 import { PrimaryCheck } from '../../../topology/connections/primary-check.ts'
+import type { OperationContext } from '../../operation/operation-context.ts'
+import { waitFor } from '../../operation/wait-joined.ts'
+import { FAILOVER_MS, POLL_MS, whyOutdated } from './failover-wait.ts'
 
 const REPLICATION_TIMEOUT_MS = 2000
 
@@ -19,8 +22,12 @@ export class TargetWatch {
     this.#states = states
   }
 
-  static async begin(cluster: ClusterConnections): Promise<TargetWatch> {
-    await cluster.refreshTopology()
+  /** Waits until a primary that was replaced has learned that. @throws TribRefusal */
+  static async begin(
+    cluster: ClusterConnections,
+    context: Pick<OperationContext, 'onEvent' | 'signal'>,
+  ): Promise<TargetWatch> {
+    await waitFor(context, () => whyOutdated(cluster), FAILOVER_MS, POLL_MS)
     const primaries = new PrimaryCheck(cluster)
     await primaries.meetPrimaries()
     const states = await Promise.all(cluster.primaries.map((node) => stateAt(cluster, node)))
@@ -31,6 +38,11 @@ export class TargetWatch {
     )
   }
 
+  /** Without INFO, a flush after the comparison goes unnoticed. */
+  get isBlind(): boolean {
+    return this.#states.filter(({ callCounts }) => callCounts !== undefined).length < this.#cluster.primaries.length
+  }
+
   /** Whether a primary was replaced, restarted or emptied, has joined, or has evicted keys although it may not. */
   async isDisturbed(allowsEviction: boolean): Promise<boolean> {
     const cluster = this.#cluster
@@ -39,7 +51,8 @@ export class TargetWatch {
     if (cluster.primaries.some(({ nodeId }) => !watchedIds.includes(nodeId))) return true
     const losses = this.#states.map(async (before) => {
       const now = await stateAt(cluster, before.node)
-      if (now === undefined || wipesBetween(before, now).length > 0) return true
+      if (now === undefined || wipesBetween(before, now).length > 0 || wereReset(before.callCounts, now.callCounts))
+        return true
       return !allowsEviction && now.evictedCount !== before.evictedCount
     })
     return (await Promise.all(losses)).includes(true)

@@ -84,8 +84,11 @@ export const changesEn = {
       restarted:
         'Each node closes its connections when its turn comes, and clients go to the others. A replica takes over from each primary first; its writes wait for that, usually for much less than a second.',
       patient: 'Until it is done, nodes wait longer before they call one another failed.',
-      live: 'Clients go on using the old server while the cluster follows every change. When you switch over, writes wait for a moment, and then the old servers refuse them.',
-      copy: 'The old server keeps its keys. What clients write there after a key was copied does not reach the cluster.',
+      live: 'Clients go on using the source while the cluster follows every change. When you switch over, writes wait for a moment, and then the old servers refuse them.',
+      followed: 'Clients go on using the source while the cluster follows every change of the matching keys.',
+      compared:
+        'At the end every key is compared. One that the cluster has with another value stays, and keeps the import from ending.',
+      copy: 'The source keeps its keys. What clients write there after a key was copied does not reach the cluster.',
       move: 'Each key is deleted at the old server once the cluster has it, so clients of that server no longer find it.',
       clusterClients:
         'Applications need a cluster client afterwards. Keys that one command uses together need the same hash tag.',

@@ -1,4 +1,5 @@
-import { formatCount, formatDuration } from '../../../../src-main/shared/format.ts'
+import type { MoveCost } from '../../../../src-main/contract/trib.ts'
+import { formatBytes, formatCount, formatDuration } from '../../../../src-main/shared/format.ts'
 import { plural } from '../../../../src-main/shared/plural.ts'
 
 /* English: creating a cluster, importing keys, backup and restore. */
@@ -10,7 +11,7 @@ export const jobsEn = {
   missing: {
     nodes:
       'Type or paste the addresses of the other servers, then press Tab. Six servers make three shards with a replica each.',
-    source: 'Type the address of the server that has the keys, and press Enter.',
+    source: 'Type the address of the server that has the keys, or of a node of their cluster, and press Enter.',
     folder: 'Choose a folder to see the plan.',
   },
   create: {
@@ -24,7 +25,7 @@ export const jobsEn = {
     lost: 'no copy is left',
   },
   import: {
-    source: 'Server to import from',
+    source: 'Server or cluster to import from',
     connection: 'Saved connection of the source',
     sourceIs: (name: string) => `Its source is the saved connection ${name}.`,
     noConnection: 'None: connect directly',
@@ -38,12 +39,15 @@ export const jobsEn = {
     same: 'the same',
     ways: { live: 'Copy, follow changes, then switch over', copy: 'Copy once', move: 'Move the keys' },
     database: 'Database',
+    pattern: 'Only keys that match',
+    total: ({ keyCount, sizeBytes, estimatedMs }: MoveCost) =>
+      `About ${keys(keyCount)}, ${formatBytes(sizeBytes)}, in about ${formatDuration(estimatedMs)}`,
     following: (count: number, rate: number, behindMs: number) =>
       `${keys(count)} copied. Following ${formatCount(rate)} changes a second, ${formatDuration(behindMs)} behind`,
     switchOver: 'Switch over',
     switchTitle: 'Switch over to the cluster?',
     switchLead:
-      'The last changes are copied, and then the old servers refuse writes. Start your applications with a cluster client right afterwards.',
+      'The last changes are copied, and then the old servers refuse writes, unless the plan has warned that they won’t. Start your applications with a cluster client right afterwards.',
     takeBackLead:
       'The old servers have the keys and take writes again. After a live import, what clients have written to the cluster stays there.',
     loginAgain: 'If Slotscope was closed in between, it needs the password of the old servers again.',

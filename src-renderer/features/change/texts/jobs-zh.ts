@@ -1,4 +1,4 @@
-import { formatCount, formatDuration } from '../../../../src-main/shared/format.ts'
+import { formatBytes, formatCount, formatDuration } from '../../../../src-main/shared/format.ts'
 import type { Wording } from '../../../i18n/en.ts'
 import type { jobsEn } from './jobs-en.ts'
 
@@ -8,7 +8,7 @@ export const jobsZh: Wording<typeof jobsEn> = {
   keys: (count) => `${formatCount(count)} 个键`,
   missing: {
     nodes: '请输入或粘贴其他服务器的地址，然后按 Tab。六台服务器可以组成三个分片，各带一个副本。',
-    source: '请输入源服务器的地址，然后按回车。',
+    source: '请输入源服务器或源集群中任一节点的地址，然后按回车。',
     folder: '选择文件夹后即可看到计划。',
   },
   create: {
@@ -22,7 +22,7 @@ export const jobsZh: Wording<typeof jobsEn> = {
     lost: '没有副本幸存',
   },
   import: {
-    source: '源服务器',
+    source: '源服务器或源集群',
     connection: '源服务器的已保存连接',
     sourceIs: (name: string) => `它的源服务器是已保存的连接 ${name}。`,
     noConnection: '无：直接连接',
@@ -36,11 +36,15 @@ export const jobsZh: Wording<typeof jobsEn> = {
     same: '同上',
     ways: { live: '复制并持续同步，然后切换', copy: '只复制一次', move: '移动键' },
     database: '数据库',
+    pattern: '只导入匹配的键',
+    total: ({ keyCount, sizeBytes, estimatedMs }) =>
+      `约 ${formatCount(keyCount)} 个键，${formatBytes(sizeBytes)}，约需 ${formatDuration(estimatedMs)}`,
     following: (count, rate, behindMs) =>
       `已复制 ${formatCount(count)} 个键。每秒同步 ${formatCount(rate)} 项变更，落后 ${formatDuration(behindMs)}`,
     switchOver: '切换',
     switchTitle: '切换到集群？',
-    switchLead: '复制完最后的变更后，原服务器将拒绝写入。请随即使用集群客户端启动你的应用。',
+    switchLead:
+      '复制完最后的变更后，原服务器将拒绝写入（除非计划中已警告不会如此）。请随即使用集群客户端启动你的应用。',
     takeBackLead: '键回到原服务器，它们重新接受写入。如果是持续同步的导入，客户端已写入集群的数据会留在集群中。',
     loginAgain: '如果 Slotscope 中途关闭过，需要重新输入原服务器的密码。',
   },

@@ -55,9 +55,9 @@ describe.skipIf(isKindMissing('redis-7.4', 'earlier backups'))('a backup', () =>
 
   it('that has taken the place of another is not resumed with', async () => {
     const { cluster, source, folder } = await backedUp()
-    await source.call('acl', 'setuser', 'default', '-restore')
+    await source.call('acl', 'setuser', 'default', '-restore', '-set')
     const { stderr } = await cluster.trib('restore', cluster.address(0), folder, '--yes')
-    await source.call('acl', 'setuser', 'default', '+restore')
+    await source.call('acl', 'setuser', 'default', '+restore', '+set')
     await source.call('set', 'b', 'one more')
     expectSuccess(await cluster.trib('backup', cluster.address(0), folder))
     expect(await cluster.trib('resume', /trib resume (\S+)/.exec(stderr)![1]!)).toMatchObject({
@@ -69,9 +69,9 @@ describe.skipIf(isKindMissing('redis-7.4', 'earlier backups'))('a backup', () =>
   it('says that its resume does not overwrite keys, whatever that is told', async () => {
     const { cluster, source, folder } = await backedUp()
     await source.call('flushall')
-    await source.call('acl', 'setuser', 'default', '-restore')
+    await source.call('acl', 'setuser', 'default', '-restore', '-set')
     const { stderr } = await cluster.trib('restore', cluster.address(0), folder, '--yes')
-    await source.call('acl', 'setuser', 'default', '+restore')
+    await source.call('acl', 'setuser', 'default', '+restore', '+set')
     expect((await cluster.trib('resume', /trib resume (\S+)/.exec(stderr)![1]!, '--replace')).stdout).toContain(
       'planned without --replace',
     )
@@ -88,7 +88,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'earlier backups'))('a backup', () =>
 
   it('that has overwritten keys says so when its restore is rolled back', async () => {
     const { cluster, source, folder } = await backedUp()
-    await source.call('acl', 'setuser', 'default', '-restore')
+    await source.call('acl', 'setuser', 'default', '-restore', '-set')
     const { stderr } = await cluster.trib('restore', cluster.address(0), folder, '--replace', '--yes')
     const { stdout } = await cluster.trib('rollback', /trib resume (\S+)/.exec(stderr)![1]!, '--yes')
     expect(stdout).toMatch(/does not bring back the values.*restore --replace.*Not fully verified/s)

@@ -272,10 +272,10 @@ describe.skipIf((['redis-8.8', 'redis-8.6', 'redis-7.4'] as const).some((kind) =
           0,
         )
 
-      it('to give its keys to Redis 7.4, also in a dry run', async () => {
+      it('to give Redis 7.4 a key that commands cannot write, also in a dry run', async () => {
         const older = await TribCluster.start('redis-7.4', { primaries: 1 })
         onTestFinished(() => older.stop())
-        for (const node of [owner, source]) await node.call('set', 'b', 'value')
+        for (const node of [owner, source]) await node.call('arset', 'b', 0, 'value')
         await source.call('function', 'load', library('mine', 1))
         const ways = [
           ['restore', older.address(0), await backUp()],
@@ -286,7 +286,7 @@ describe.skipIf((['redis-8.8', 'redis-8.6', 'redis-7.4'] as const).some((kind) =
           const refused = await older.trib(...args)
           expect([refused.code, refused.stderr], args.join(' ')).toEqual([
             1,
-            expect.stringContaining('cannot load keys of type string'),
+            expect.stringContaining('cannot load keys of type array'),
           ])
         }
         expect([

@@ -87,7 +87,7 @@ describe('a live import that has switched over', () => {
       lines: [
         expect.stringContaining('still refuse writes'),
         expect.stringContaining('- 127.0.0.1:7000: '),
-        '      Start them, and try again.',
+        '      Start them or remove the cause, and try again.',
       ],
     })
     expect(cluster.nodes[1]!.allKeys).toEqual([KEY])

@@ -166,7 +166,7 @@ describe('trib restore', () => {
     expect(await restore()).toMatchObject({
       exitCode: 1,
       problems: [
-        '[ERR] Node 127.0.0.1:7001 replied to RESTORE: OOM no',
+        `[ERR] Node 127.0.0.1:7001 did not take key ${B}: OOM no`,
         '      1 key had been restored by then. Remove the cause first.',
         expect.stringContaining('trib resume'),
         expect.stringContaining('trib rollback'),

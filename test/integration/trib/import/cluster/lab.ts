@@ -60,6 +60,14 @@ export function writesAt(turn: number, hasFieldExpiries: boolean): (string | num
   ]
 }
 
+export async function fill({ redis }: Side, hasFieldExpiries: boolean): Promise<void> {
+  const writes = Array.from({ length: 400 }, (_, turn) => writesAt(turn, hasFieldExpiries)).flat()
+  await Promise.all(
+    writes.map((words) => redis.call(...words).catch((error) => expect(error.message).toMatch(/BUSYGROUP/))),
+  )
+  await redis.rpush('large', ...Array.from({ length: 5000 }, (_, at) => String(at).repeat(40)))
+}
+
 /** Reads every key with plain commands of ioredis, and none of the product's code. */
 export async function contentOf(side: Side, hasFieldExpiries = false): Promise<Map<string, unknown>> {
   const content = new Map<string, unknown>()

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { slotscope } from '../../../../tools/support/program.ts'
 import { isKindMissing } from '../../../../tools/support/server-kinds.ts'
 import { until } from '../../../../tools/support/until.ts'
 import { writeKeys } from '../../trib-cluster.ts'
@@ -19,11 +20,15 @@ function keepWriting({ redis }: Side, hasFieldExpiries: boolean): () => Promise<
   return stop
 }
 
-async function loseFirstPrimary({ nodes }: Side): Promise<void> {
-  await until('it has a replica', async () => (await nodes[0].text('info', 'replication')).includes('state=online'))
-  const port = Number(/slave0:.*port=(\d+)/.exec(await nodes[0].text('info', 'replication'))[1])
-  await nodes[0].crash()
-  const replica = nodes.find((node) => node.port === port)
+async function replicaOf({ nodes }: Side, primary) {
+  await until('it has a replica', async () => (await primary.text('info', 'replication')).includes('state=online'))
+  const port = Number(/slave0:.*port=(\d+)/.exec(await primary.text('info', 'replication'))[1])
+  return nodes.find((node) => node.port === port)
+}
+
+async function loseFirstPrimary(side: Side): Promise<void> {
+  const replica = await replicaOf(side, side.nodes[0])
+  await side.nodes[0].crash()
   await until('it is replaced', async () => (await replica.text('role')).startsWith('master'), 60_000)
 }
 
@@ -143,9 +148,79 @@ describe.skipIf(isMissing)('a live import from a cluster', { timeout: 240_000 },
     await source.redis.eval("return redis.call('incr', KEYS[1])", 1, 'b')
     const run = live(source, target, '--yes')
     expect([await run.exited, run.running.output()]).toEqual([
-      0,
+      1,
       expect.stringMatching(/can still write.*Not fully verified/s),
     ])
+  })
+
+  it.each([
+    ['redis-6.2', true],
+    ['redis-8.8', false],
+  ])('without INFO at %s, doubts scripts: %s', async (kind, doubts) => {
+    const [source, target] = await Promise.all([clusterOf(kind, 3), clusterOf('redis-8.8', 3)])
+    await source.redis.set('b', 1)
+    for (const node of source.nodes) await node.call('acl', 'setuser', 'blind', 'on', '>word', '~*', '+@all', '-info')
+    const run = live(source, target, '--yes', '--from-user', 'blind', '--from-pass', 'word')
+    const exitCode = await run.exited
+    expect([exitCode, run.running.output().includes('whether clients run scripts')], run.running.output()).toEqual([
+      Number(doubts),
+      doubts,
+    ])
+  })
+
+  it.each(['source', 'target'])(
+    'uses no primary of the %s that was replaced while it was cut off from the bus',
+    async (where) => {
+      const [source, target] = await Promise.all([clusterOf('valkey-9', 3, 1), clusterOf('valkey-9', 3, 1)])
+      const side = where === 'source' ? source : target
+      const [old] = side.nodes
+      for (const node of side.nodes) await node.call('config', 'set', 'cluster-node-timeout', 60_000)
+      await source.redis.set('b', 'old')
+      const run = live(source, target)
+      await run.followed()
+      const replica = await replicaOf(side, old)
+      await old.call('debug', 'drop-cluster-packet-filter', -2)
+      await replica.call('cluster', 'failover', 'takeover')
+      await (where === 'source' ? replica : source.nodes[0]).call('set', 'b', 'new')
+      const switched = run.switchOver()
+      await until('it says so', () => run.running.output().includes('has been replaced'), 60_000)
+      expect(await slotscope(['compare', source.address(0), target.address(0)])).toMatchObject({
+        code: 1,
+        stdout: expect.not.stringContaining('Equal.'),
+      })
+      await old.call('debug', 'drop-cluster-packet-filter', -1)
+      expect([await switched, await target.redis.get('b')], run.running.output()).toEqual([0, 'new'])
+    },
+  )
+
+  it('is not verified without INFO at the target', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3)])
+    await source.redis.set('b', 1)
+    for (const node of target.nodes) await node.call('acl', 'setuser', 'default', '-info')
+    const run = live(source, target, '--yes')
+    expect([await run.exited, run.running.output()]).toEqual([
+      1,
+      expect.stringMatching(/was emptied.*Not fully verified/s),
+    ])
+  })
+
+  it('follows values whose copies have other dumps', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3)])
+    const [node] = source.nodes
+    for (let at = 0; at < 300; at++) await node.call('vadd', '{b}vectors', 'values', 3, at, at % 7, 1, `point ${at}`)
+    await node.call('xadd', '{b}stream', '*', 'a', 1)
+    await node.call('xcfgset', '{b}stream', 'idmp-duration', 2)
+    await node.call('xadd', '{b}stream', 'idmp', 'producer', 'id', '*', 'a', 2)
+    await node.call('set', 'b', 1)
+    const run = live(source, target)
+    await run.followed()
+    await until(
+      'the ids have expired',
+      async () => /iids-tracked,0/.test(String(await target.nodes[0].call('xinfo', 'stream', '{b}stream'))),
+      20_000,
+    )
+    await node.call('del', '{b}vectors', '{b}stream')
+    expect([await run.switchOver(), await target.keyTotal()], run.running.output()).toEqual([0, 1])
   })
 
   it('leaves what a client has written at the target, and does not switch over', async () => {

@@ -1,17 +1,11 @@
-import { describe, expect, it } from 'vitest'
+import { Redis } from 'ioredis'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { startNodes } from '../../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../../tools/support/server-kinds.ts'
-import { clusterOf, contentOf, expectVerified, importing, type Side, unfinishedOf, writesAt } from './lab.ts'
+import { clusterOf, contentOf, expectVerified, fill, importing, unfinishedOf } from './lab.ts'
 
 const LIBRARY = "#!lua name=lib\nredis.register_function('one', function() return 1 end)"
 const isMissing = ['redis-6.2', 'redis-8.8', 'valkey-9'].some((kind) => isKindMissing(kind, 'an import from a cluster'))
-
-async function fill({ redis }: Side, hasFieldExpiries: boolean): Promise<void> {
-  const writes = Array.from({ length: 400 }, (_, turn) => writesAt(turn, hasFieldExpiries)).flat()
-  await Promise.all(
-    writes.map((words) => redis.call(...words).catch((error) => expect(error.message).toMatch(/BUSYGROUP/))),
-  )
-  await redis.rpush('large', ...Array.from({ length: 5000 }, (_, at) => String(at).repeat(40)))
-}
 
 describe.skipIf(isMissing)('a single copy of a cluster', { timeout: 120_000 }, () => {
   it.each([
@@ -73,6 +67,42 @@ describe.skipIf(isMissing)('a single copy of a cluster', { timeout: 120_000 }, (
     })
     const accepted = await target.trib('resume', await unfinishedOf(target), '--accept-missing-keys', '--yes')
     expect([accepted.code, accepted.stdout.includes('[OK]'), await target.redis.get('plain')]).toEqual([0, false, '1'])
+  })
+
+  it('copies a vector set once, and says that it cannot be compared', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3)])
+    for (let at = 0; at < 300; at++) await source.nodes[0].call('vadd', 'b', 'values', 3, at, at % 7, 1, `point ${at}`)
+    const { code, stdout, stderr } = await importing(source, target, '--copy')
+    expect([code, stdout, stderr]).toEqual([
+      1,
+      expect.stringContaining('Vector sets are'),
+      expect.stringContaining('unchecked'),
+    ])
+    expect([stdout.includes('again'), await target.nodes[0].call('vcard', 'b')]).toEqual([false, 300])
+  })
+
+  it('still knows after a resume that a stream has lost its IDMP ids', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('valkey-9', 3)])
+    await source.nodes[0].call('xadd', 'b', 'idmp', 'producer', 'id', '*', 'a', 1)
+    const lost = { code: 1, stderr: expect.stringContaining('IDMP') }
+    expect(await importing(source, target, '--copy')).toMatchObject(lost)
+    expect(await target.trib('resume', await unfinishedOf(target), '--yes')).toMatchObject(lost)
+  })
+
+  it('takes a server without cluster mode the same way, if its dumps are refused or a pattern is given', async () => {
+    const [[server], target] = await Promise.all([startNodes('redis-8.8', 1, ['--save', '']), clusterOf('valkey-9', 3)])
+    onTestFinished(() => server.stop())
+    const source = { nodes: [server], redis: new Redis(server.port), address: () => `127.0.0.1:${server.port}` }
+    await fill(source, true).finally(() => source.redis.disconnect())
+    for (const options of [[], ['--live']])
+      expect(await importing(source, target, ...options)).toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining('--copy without --live'),
+      })
+    expectVerified(await importing(source, target, '--copy', '--match', 'list:*'))
+    expect(await target.keyTotal()).toBe(300)
+    expectVerified(await importing(source, target, '--copy'))
+    expect(await contentOf(target, true)).toEqual(await contentOf(source, true))
   })
 
   it('refuses a move, the same cluster, and a target without room', async () => {

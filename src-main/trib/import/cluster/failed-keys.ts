@@ -10,24 +10,24 @@ import { namesOf } from '../live/live-words.ts'
 const MAX_REASONS = 5
 
 /** Keys that are not the same on both sides, and why. */
-export type Troubles = ReadonlyMap<Bytes, Message>
+export type Failures = ReadonlyMap<Bytes, Message>
 
 /** One line for each of the first reasons, with some of its keys. */
-export function troubleLines(troubles: Troubles): Message[] {
-  const byReason = Map.groupBy(troubles.keys(), (key) => english(troubles.get(key)!))
+export function failureLines(failures: Failures): Message[] {
+  const byReason = Map.groupBy(failures.keys(), (key) => english(failures.get(key)!))
   return [...byReason.values()]
     .slice(0, MAX_REASONS)
-    .map((keys) => sharedMessages.about(namesOf(keys, keys.length), troubles.get(keys[0]!)!))
+    .map((keys) => sharedMessages.about(namesOf(keys, keys.length), failures.get(keys[0]!)!))
 }
 
 /** @param mayBeAccepted whether the import could end without them */
-export function troubleRefusal(troubles: Troubles, mayBeAccepted = true): TribRefusal {
-  const hasTaken = [...troubles.values()].some((reason) => hasCode(reason, bulkMessages.exists))
+export function failureRefusal(failures: Failures, mayBeAccepted = true): TribRefusal {
+  const hasTaken = [...failures.values()].some((reason) => hasCode(reason, bulkMessages.exists))
   return new TribRefusal(hasTaken ? 'BUSY_KEYS' : 'KEYS_MISSING', [
-    tribMessages.error(importMessages.keysNotLevel(troubles.size)),
-    ...troubleLines(troubles).map((line) => tribMessages.detail(line)),
+    tribMessages.error(importMessages.keysDiffer(failures.size)),
+    ...failureLines(failures).map((line) => tribMessages.detail(line)),
     ...(hasTaken ? [importMessages.presentKeysStay] : []),
-    ...(mayBeAccepted ? [importMessages.acceptOrMend] : []),
+    ...(mayBeAccepted ? [importMessages.fixOrAccept] : []),
   ])
 }
 

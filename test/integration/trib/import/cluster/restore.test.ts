@@ -1,0 +1,50 @@
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { isKindMissing } from '../../../../tools/support/server-kinds.ts'
+import { clusterOf, contentOf, fill, type Side } from './lab.ts'
+
+const isMissing = ['redis-6.2', 'redis-8.8', 'valkey-9'].some((kind) => isKindMissing(kind, 'a restore by commands'))
+
+async function restored(source: Side, target: Side, ...options: string[]) {
+  const folder = join(source.journalFolder, 'backup')
+  expect((await source.trib('backup', source.address(0), folder)).code).toBe(0)
+  return target.trib('restore', target.address(0), folder, '--yes', ...options)
+}
+
+describe.skipIf(isMissing)('a backup whose dumps the cluster cannot load', { timeout: 120_000 }, () => {
+  it.each([
+    ['redis-8.8', 'valkey-9', true],
+    ['valkey-9', 'redis-8.8', true],
+    ['redis-8.8', 'redis-6.2', false],
+  ])('goes from %s to %s by commands', async (from, to, hasFieldExpiries) => {
+    const [source, target] = await Promise.all([clusterOf(from, 3), clusterOf(to, 4)])
+    await fill(source, hasFieldExpiries)
+    await source.redis.set('long', 'abc'.repeat(1_000_000))
+    await target.redis.set('large', 'former')
+    const { code, stdout, stderr } = await restored(source, target, '--replace')
+    expect([code, stderr, stdout]).toEqual([0, '', expect.stringMatching(/by commands.*\[OK\] Verified/s)])
+    expect(await contentOf(target, hasFieldExpiries)).toEqual(await contentOf(source, hasFieldExpiries))
+    await target.trib('restore', '--replace', '--yes', target.address(0), /restore --replace \S+ (\S+)/.exec(stdout)[1])
+    expect(await target.redis.get('large')).toBe('former')
+  })
+
+  it('is refused beforehand if fields cannot expire there', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-6.2', 3)])
+    await fill(source, true)
+    expect([(await restored(source, target)).stderr, await target.keyTotal()]).toEqual([
+      expect.stringContaining('has no HPEXPIRE'),
+      0,
+    ])
+  })
+
+  it('is not verified if a value has lost a part', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('valkey-9', 3)])
+    await source.redis.xadd('b', '1-1', 'a', 1)
+    await source.nodes[0].call('xgroup', 'create', 'b', 'group', 0)
+    await source.nodes[0].call('xreadgroup', 'group', 'group', 'reader', 'streams', 'b', '>')
+    await source.redis.xdel('b', '1-1')
+    const { stdout } = await restored(source, target)
+    expect(stdout).toMatch(/1 key was not as in the backup.*pending.*Not fully verified/s)
+    expect(stdout).not.toMatch(/\[OK\] (Verified|1 key)/)
+  })
+})
