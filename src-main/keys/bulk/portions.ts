@@ -3,6 +3,8 @@ import { type Piece, PIECE_BYTES, type Value } from './piece.ts'
 
 /** Replies of the usual size are left as they are. */
 const MAX_BYTES = 4 * PIECE_BYTES
+/** Redis 6.2 takes a million arguments, and an element may need two. */
+const MAX_ELEMENTS = 250_000
 
 /** How many elements are asked for goes by the size of earlier ones, so a reply can be far larger than a piece. This cuts it up. */
 export async function* inPortions(values: AsyncIterable<Value>): AsyncGenerator<Value> {
@@ -34,7 +36,7 @@ function cut<T>(elements: readonly T[], sizeOf: (element: T) => number): T[][] {
   const portions: T[][] = [[]]
   let sizeBytes = 0
   for (const element of elements) {
-    if (sizeBytes > 0 && sizeBytes + sizeOf(element) > MAX_BYTES) {
+    if ((sizeBytes > 0 && sizeBytes + sizeOf(element) > MAX_BYTES) || portions.at(-1)!.length === MAX_ELEMENTS) {
       portions.push([])
       sizeBytes = 0
     }

@@ -7,6 +7,7 @@ import { compareMessages } from '../messages/compare.ts'
 import { sum } from '../sizes/joined-tallies.ts'
 import { KeyWalk } from '../walk/key-walk.ts'
 import type { WalkProgress } from '../walk/walk-data.ts'
+import { hiddenKeyCount } from './hidden-keys.ts'
 import type { LiveKeys } from './live-keys.ts'
 import { isInSample, type NameSet } from './name-set.ts'
 import type { OnProgress, RunContext } from './run-context.ts'
@@ -28,7 +29,7 @@ export async function scanNames(side: LiveKeys, scan: NameScan, context: RunCont
     const { progress, strayCount } = await scanOnce(side, scan, context)
     const hasFailed = progress.shards.some(({ state }) => state === 'failed')
     if (progress.haveSlotsMoved && !hasFailed && number < MAX_SCANS) continue
-    const gaps = gapsOf(progress, progress.haveSlotsMoved ? 0 : strayCount)
+    const gaps = gapsOf(progress, progress.haveSlotsMoved ? 0 : strayCount + (await hiddenKeyCount(side.cluster)))
     return context.tally.addGaps(gaps.map((gap) => sharedMessages.about(side.name, gap)))
   }
 }

@@ -11,10 +11,14 @@ import type { Message } from '../../shared/message.ts'
 import { sharedMessages } from '../../shared/messages.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 
+export interface WrittenDumps {
+  readonly results: ReadonlyMap<Bytes, WriteResult>
+  /** Keys that were written, and then were not as in the backup. */
+  readonly differing: ReadonlyMap<Bytes, Message>
+}
+
 /** Writes the dumps of a backup into one database. A node checks a dump by its checksum; what goes by commands is read back instead. */
 export class DumpWriter {
-  /** Keys that were written, and then were not as in the backup. */
-  readonly differing = new Map<Bytes, Message>()
   readonly #copier: KeyCopier
   readonly #writer: KeyWriter
   readonly #written: LiveKeys
@@ -30,31 +34,29 @@ export class DumpWriter {
     this.#written = new LiveKeys('cluster', cluster, 'fast', new AbortController().signal)
   }
 
-  async write(dumps: ReadonlyMap<Bytes, StoredDump>): Promise<Map<Bytes, WriteResult>> {
+  async write(dumps: ReadonlyMap<Bytes, StoredDump>): Promise<WrittenDumps> {
     const results = new Map<Bytes, WriteResult>()
     await this.#copier.copy(new StoredDumps(dumps), [...dumps.keys()], {
       writer: this.#writer,
       record: (key, result) => results.set(key, result),
     })
-    if (this.#copier.hasMetRefusal)
-      await this.#readBack(
-        [...results].flatMap(([key, { outcome }]) => (outcome === 'done' ? [key] : [])),
-        dumps,
-      )
-    return results
+    const done = [...results].flatMap(([key, { outcome }]) => (outcome === 'done' ? [key] : []))
+    return { results, differing: this.#copier.hasMetRefusal ? await this.#readBack(done, dumps) : new Map() }
   }
 
   close(): void {
     this.#written.close()
   }
 
-  async #readBack(keys: readonly Bytes[], dumps: ReadonlyMap<Bytes, StoredDump>): Promise<void> {
+  async #readBack(keys: readonly Bytes[], dumps: ReadonlyMap<Bytes, StoredDump>): Promise<Map<Bytes, Message>> {
+    const differing = new Map<Bytes, Message>()
     for (const [at, found] of (await this.#written.digestsOf(keys)).entries()) {
       const { dump, expiresAtMs } = dumps.get(keys[at]!)!
       const stored = { type: typeOfPayload(dump), dump, expiresAtMs }
       const finding =
         contentDifference(stored, found, EXPIRY_TOLERANCE_MS) ?? expiryDifference(stored, found, EXPIRY_TOLERANCE_MS)
-      if (finding !== undefined) this.differing.set(keys[at]!, sharedMessages.about(finding.kind, finding.detail))
+      if (finding !== undefined) differing.set(keys[at]!, sharedMessages.about(finding.kind, finding.detail))
     }
+    return differing
   }
 }

@@ -1,6 +1,6 @@
 import { formatOf, typeOfPayload } from '../../engine/replication/rdb/payload-facts.ts'
 import { valueOfDump } from '../../keys/bulk/dump-value.ts'
-import { fieldExpiriesOf } from '../../keys/bulk/piece.ts'
+import { fieldExpiriesOf, type Value } from '../../keys/bulk/piece.ts'
 import type { Message } from '../../shared/message.ts'
 import { backupMessages } from '../messages/backup.ts'
 import { preflightMessages } from '../messages/preflight.ts'
@@ -13,6 +13,8 @@ import type { StoredKey } from './stored-key.ts'
 
 /** Finds the dumps of a backup that a primary can't load, and makes sure that commands can write their values. */
 export class ForeignDumps {
+  /** How many streams have pending entries whose messages are deleted. No command writes those. */
+  lossyStreamCount = 0
   readonly #owners: KeyOwners
   readonly #folder: string
   /** By node and format. */
@@ -31,6 +33,7 @@ export class ForeignDumps {
     return [
       backupMessages.restoredByCommands(this.#keyCount),
       ...(this.#hasStreams ? [backupMessages.streamsByCommands] : []),
+      ...(this.lossyStreamCount > 0 ? [backupMessages.pendingLost(this.lossyStreamCount)] : []),
     ]
   }
 
@@ -62,10 +65,17 @@ export class ForeignDumps {
         backupMessages.noCommandsFor(keyText(key)),
       ])
     this.#hasStreams ||= value.form === 'stream'
+    if (hasDeletedPending(value)) this.lossyStreamCount++
     if (this.#withFieldExpiry.has(owner) || fieldExpiriesOf(value).length === 0) return
     for (const node of [owner, ...this.#owners.replicasOf(owner)])
       if (await lacksFieldExpiry(node))
         throw new TribRefusal('TARGET_REFUSES', [backupMessages.fieldsCannotExpire(node.name, keyText(key))])
     this.#withFieldExpiry.add(owner)
   }
+}
+
+function hasDeletedPending(value: Value): boolean {
+  if (value.form !== 'stream') return false
+  const ids = new Set(value.entries.map(([id]) => id))
+  return value.state?.groups.some(({ pending }) => pending.some(([id]) => !ids.has(id))) === true
 }

@@ -26,6 +26,8 @@ export interface RestoreChoices {
   readonly signal?: AbortSignal | undefined
   readonly meter?: MoveMeter | undefined
   readonly overwritten?: OverwrittenValues | undefined
+  /** Gets the keys of each batch that were not as in the backup when they were read back. */
+  onDiffering(lines: readonly Message[]): void
 }
 
 /** Restores keys at the nodes that serve their slots, and counts what became of them. */
@@ -71,12 +73,6 @@ export class KeyRestorer {
     return backupMessages.restored(this.keyCount, this.keptCount)
   }
 
-  /** Why it is not verified that the cluster has the values of the backup. */
-  get doubts(): Message[] {
-    const differing = new Map([...this.writers.values()].flatMap((writer) => [...writer.differing]))
-    return differing.size === 0 ? [] : [backupMessages.differAfterRestore(differing.size), ...failureLines(differing)]
-  }
-
   close(): void {
     for (const writer of this.writers.values()) writer.close()
     this.target.close()
@@ -96,7 +92,9 @@ export class KeyRestorer {
     this.endedCount += keys.length - living.length
     for (const dumps of withoutRepeats(living, this.choices.renewsTtl)) {
       if (this.choices.replace === true) await this.save([...dumps.keys()], database)
-      this.count(await this.writerFor(database).write(dumps))
+      const { results, differing } = await this.writerFor(database).write(dumps)
+      if (differing.size > 0) this.choices.onDiffering([backupMessages.differAfterRestore, ...failureLines(differing)])
+      this.count(results)
     }
   }
 

@@ -1,4 +1,7 @@
+import { join } from 'node:path'
 import { hasRightChecksum, hasExpiringFields } from '../../engine/replication/rdb/payload-facts.ts'
+import { rdbMessages } from '../../keys/messages/rdb.ts'
+import { scanRdbFile } from '../../keys/rdb/scan-file.ts'
 import type { TribListener } from '../event.ts'
 import { backupMessages } from '../messages/backup.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
@@ -21,6 +24,7 @@ interface SurveyChoices {
   readonly onEvent: TribListener
   readonly renewsTtl?: boolean | undefined
   readonly replace?: boolean | undefined
+  readonly isPartial?: boolean | undefined
   readonly settings?: MoveSettings | undefined
 }
 
@@ -69,6 +73,7 @@ export class RestoreSurvey {
         survey.endedCount += keys.length - living.length
         await Promise.all([...owners.group(living)].map(([owner, own]) => survey.look(owner, database, own)))
       }
+      if (file.database === 'snapshot') await refuseMoreData(file, choices)
       if (readCount < (file.keyCount ?? 0))
         throw notWhole(choices.folder, backupMessages.keysLacking(file.name, readCount, file.keyCount))
     }
@@ -87,6 +92,14 @@ export class RestoreSurvey {
     this.keyCount += keys.length
     this.presentCount += present.length
   }
+}
+
+/** An append-only file begins with a snapshot, and has the newer writes after it. */
+async function refuseMoreData({ name }: KeyFile, { folder, isPartial, onEvent }: SurveyChoices): Promise<void> {
+  const { hasMore, sizeBytes } = await scanRdbFile(join(folder, name), {})
+  if (!hasMore) return
+  if (isPartial !== true) throw notWhole(folder, backupMessages.goesOn(name, sizeBytes))
+  onEvent({ kind: 'warning', text: rdbMessages.goesOn(name, sizeBytes) })
 }
 
 /** A server would refuse such a value only when the keys before it are written, and with the words that it has for a newer version. */

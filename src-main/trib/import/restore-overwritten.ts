@@ -35,7 +35,12 @@ export async function restoreOverwritten(source: TribNode, context: OperationCon
     context.nodes.members.map(({ nodeId }) => nodeId),
     context,
   )
-  const restorer = new KeyRestorer(owners, await openTarget(context), { onEvent, signal, meter })
+  const restorer = new KeyRestorer(owners, await openTarget(context), {
+    onEvent,
+    signal,
+    meter,
+    onDiffering: (lines) => lines.forEach((line) => verification?.doubt(line)),
+  })
   try {
     for (const folder of folders) {
       // Clients may have used the room that these values had.
@@ -51,7 +56,6 @@ export async function restoreOverwritten(source: TribNode, context: OperationCon
   } finally {
     restorer.close()
   }
-  for (const text of restorer.doubts) verification?.doubt(text)
   onEvent({
     kind: 'note',
     text: `Of what the import had overwritten: ${english(restorer.summary)} The former values stay in ${folders.join(', ')}`,

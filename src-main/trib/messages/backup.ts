@@ -41,8 +41,10 @@ export const backupMessages = defineMessages('backup', {
   noCommandsFor: (key: string) => `      Commands can't write key ${key} from its dump either. Nothing was restored.`,
   fieldsCannotExpire: (node: string, key: string) =>
     `[ERR] Key ${key} has fields that expire, and node ${node} has no HPEXPIRE. Nothing was restored.`,
-  differAfterRestore: (keyCount: number) =>
-    `${plural(keyCount, 'key was', 'keys were')} not as in the backup when read back, unless a client has just written there.`,
+  differAfterRestore: 'Keys were not as in the backup when they were read back, unless a client had just written them.',
+  pendingLost: (streamCount: number) =>
+    `${plural(streamCount, 'stream loses', 'streams lose')} the pending entries of deleted messages, which no command can write.`,
+  notAllRestored: 'Not all values are as in the backup: see the warnings above.',
   badLibraryLine: (line: number, fileName: string) =>
     `[ERR] Line ${line} of ${fileName} is not a function library of a backup.`,
   libraryDiffers: (name: string) =>
@@ -69,6 +71,8 @@ export const backupMessages = defineMessages('backup', {
     `[ERR] The backup holds keys of database ${database}, which node ${node} does not have, or not for this user. Nothing was restored.`,
     '      Valkey 9 has as many databases in a cluster as cluster-databases says.',
   ],
+  goesOn: (file: string, offset: number) =>
+    `${file} goes on after its snapshot, at offset ${offset}, as an append-only file does, and restore reads no further`,
   layoutMissing: (file: string) => `${file} is missing or damaged`,
   primariesLacking: (presentCount: number, primaryCount: number) =>
     `it has files of ${presentCount} of its ${primaryCount} primaries`,
@@ -96,7 +100,7 @@ export const backupMessages = defineMessages('backup', {
   plannedWithoutReplace:
     'This restore was planned without --replace, so keys that are there stay. Start a new one to overwrite them.',
   primaryChangedInRestore: [
-    '[ERR] A master was restarted or replaced during the restore, so keys may be gone or have their former values again.',
+    '[ERR] A master was restarted or replaced, or slots have moved, during the restore, so keys may be gone or have their former values again.',
     '      A resume writes all keys once more.',
   ],
   restoredKeysStay: 'Clients may have changed the restored keys, so they stay.',

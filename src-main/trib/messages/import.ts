@@ -234,6 +234,7 @@ export const importMessages = defineMessages('import', {
   differsAfterCopy: 'It differs although it was just copied.',
   copiesSaved: (command: string) =>
     `Some copies differ from the source, which was not followed all the time and may have lost data. They are saved before they are updated. To bring them back: ${command}`,
+  laterCopiesSaved: (folder: string) => `Copies that change once more meanwhile are saved in ${folder}`,
   shardShrank: (node: string, leftCount: number, goneCount: number) => [
     `[ERR] ${node} has only ${plural(leftCount, 'key')} left. The cluster has copies of at least ${goneCount} more, which may be the last ones.`,
     '      If that is as it should be, resume with --accept-missing-keys: the copies are saved before they are deleted.',
@@ -255,6 +256,8 @@ export const importMessages = defineMessages('import', {
   librariesDiffer: 'Not every primary is known to have the function libraries of the source.',
   notReplicated: (nodes: string) =>
     `No replica has confirmed the last writes of ${nodes}, so a failover there could lose keys.`,
+  replicasLackKeys: (nodes: string) =>
+    `These replicas have fewer keys than their primaries, or have failed to run their commands, so a failover to them would lose keys: ${nodes}`,
   nodesNotLocked: (nodes: string) =>
     `These nodes can't be reached or refuse CONFIG. One that becomes a primary takes writes: ${nodes}`,
   waitingForQuiet: (source: string) =>

@@ -43,6 +43,7 @@ export interface OperationVerification extends MoveVerification {
   doubt(text: Message): void
   /** The same, and a resume or rollback repeats it. */
   doubtForGood(text: Message): void
+  readonly hasLastingDoubts: boolean
   /** Call it after the last step. @throws TribRefusal KEYS_MISSING */
   finish(): Promise<Verified>
 }

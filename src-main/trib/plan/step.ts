@@ -269,6 +269,8 @@ export interface RestoreKeysStep {
   readonly keyCount: number
   /** When the newest of them had been written, in Unix milliseconds. Older plans lack it. */
   readonly writtenAtMs?: number | undefined
+  /** How many streams lose pending entries, since they go by commands. */
+  readonly lossyStreamCount?: number | undefined
 }
 
 export interface FailoverStep {

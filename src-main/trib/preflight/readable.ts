@@ -65,6 +65,18 @@ export async function payloadsOf(node: TribNode, counts: ReadonlyMap<number, num
   return (await lacksFunctions(node)) ? [emptyString(LAST_VERSION_WITHOUT_FUNCTIONS)] : []
 }
 
+/** For a user who may not dump functions. */
+async function versionOfSomeKey(node: TribNode): Promise<Payload[]> {
+  const keys =
+    replyItems(replyItems(await node.send(['SCAN', '0', 'COUNT', '100']))?.[1])?.flatMap(
+      (key) => replyBytes(key) ?? [],
+    ) ?? []
+  const [sizes, mostBytes] = [await keySizes(node, keys), await mostPayloadBytes(node)]
+  const small = keys.find((_, i) => sizes[i]! > 0 && sizes[i]! <= mostBytes)
+  const dump = small === undefined ? undefined : await node.send(['DUMP', small], LONG_TIMEOUT_MS)
+  return dump?.type === 'bulk' ? [emptyString(versionOf(dump.bytes))] : []
+}
+
 function emptyString(version: number): Payload {
   const out = Buffer.alloc(2 + FOOTER_BYTES)
   out.writeUInt16LE(version, 2)
@@ -118,7 +130,8 @@ async function tryVersion(node: TribNode, { type, dump }: Payload): Promise<Read
 
 /** Whether a server, in a cluster or not, refuses the version of RDB in which another one dumps keys. @throws TribRefusal, ConnectFailure */
 export async function refusesDumpsOf(server: TribNode, other: TribNode): Promise<boolean> {
-  const [payload] = (await areAlike(server, other)) ? [] : await payloadsOf(other, new Map())
+  if (await areAlike(server, other)) return false
+  const payload = (await payloadsOf(other, new Map()))[0] ?? (await versionOfSomeKey(other))[0]
   return payload !== undefined && typeof (await tryVersion(server, payload)) !== 'string'
 }
 

@@ -1,3 +1,4 @@
+import type { Message } from '../../shared/message.ts'
 import type { KeyFile } from '../backup/backup-folder.ts'
 import { filesToRestore, lastWrittenAtMs } from '../backup/files-to-restore.ts'
 import { KeyOwners } from '../backup/key-owners.ts'
@@ -41,20 +42,24 @@ export const restoreKeys: StepSpec<RestoreKeysStep> = {
     meter.expect(0, step.keyCount)
     const cluster = await ClusterSide.of(context)
     await cluster.hasChanged()
+    const onDiffering = (lines: readonly Message[]): void => lines.forEach((line) => verification?.doubtForGood(line))
+    // A process may have ended between writing such a stream and reading it back.
+    if (step.lossyStreamCount !== undefined) onDiffering([backupMessages.pendingLost(step.lossyStreamCount)])
     const restorer = new KeyRestorer(await KeyOwners.of(context), await openTarget(context), {
       ...step,
       onEvent,
       signal,
       meter,
       overwritten,
+      onDiffering,
     })
     await restorer.restoreFiles(step.folder, files).finally(() => restorer.close())
-    const { doubts } = restorer
-    for (const text of doubts) verification?.doubt(text)
-    const isComplete = (await verification?.checkArrivals()) === true && doubts.length === 0
+    const hasLosses = verification?.hasLastingDoubts === true
+    const isComplete = (await verification?.checkArrivals()) === true && !hasLosses
     // A primary that loses its latest writes may have overwritten values again, or other keys that hide the loss from the counts.
     if (await cluster.hasChanged()) throw new TribRefusal('COMMAND_FAILED', [backupMessages.primaryChangedInRestore])
     onEvent({ kind: isComplete ? 'ok' : 'note', text: restorer.summary })
+    if (hasLosses) onEvent({ kind: 'warning', text: backupMessages.notAllRestored, isVerdict: true })
   },
   async undo(_step, context) {
     const { asideFolder, onEvent } = context

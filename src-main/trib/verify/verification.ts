@@ -190,6 +190,10 @@ class Verification implements OperationVerification {
     this.context.onEvent({ kind: 'warning', text })
   }
 
+  get hasLastingDoubts(): boolean {
+    return this.lastingDoubts.size > 0
+  }
+
   doubtForGood(text: string): void {
     if (this.lastingDoubts.has(text)) return
     this.lastingDoubts.add(text)

@@ -27,7 +27,9 @@ export const backupZh: Translations['backup'] = {
   streamsByCommands: '用命令写入的流会丢失消费者的空闲时间和 XCFGSET 的设置。',
   noCommandsFor: (key) => `也无法根据转储用命令写入键 ${key}。未恢复任何内容。`,
   fieldsCannotExpire: (node, key) => `键 ${key} 含有会过期的字段，而节点 ${node} 没有 HPEXPIRE。未恢复任何内容。`,
-  differAfterRestore: (keyCount) => `回读时有 ${keyCount} 个键与备份不一致（除非客户端刚刚写入过）。`,
+  differAfterRestore: '回读时有些键与备份不一致（除非客户端刚刚写入过）。',
+  pendingLost: (streamCount) => `${streamCount} 个流会丢失已删除消息的待确认条目，没有命令能写入它们。`,
+  notAllRestored: '并非所有值都与备份一致，请查看之前的警告。',
   badLibraryLine: (line, fileName) => `${fileName} 的第 ${line} 行已损坏。`,
   libraryDiffers: (name) => `备份中各主节点的函数库 ${name} 代码不同，将恢复第一份。`,
   separateSnapshots: '请把 RDB 文件和 nodes.json 放到单独的文件夹中。',
@@ -41,6 +43,7 @@ export const backupZh: Translations['backup'] = {
   keysLacking: (file, readCount, keyCount) => `${file} 应有 ${keyCount} 个键，实有 ${readCount} 个`,
   badChecksum: (key, fileName) => `${fileName} 中键 ${key} 的值已损坏：校验和不符。没有恢复任何键。`,
   noSuchDatabase: (database, node) => `备份包含数据库 ${database} 的键，而 ${node} 没有该数据库。没有恢复任何键。`,
+  goesOn: (file, offset) => `${file} 在快照之后（偏移量 ${offset}）还有内容，如同 AOF 文件，而恢复不会读取它们`,
   layoutMissing: (file) => `${file} 缺失或已损坏`,
   primariesLacking: (presentCount, primaryCount) => `${primaryCount} 个主节点中只有 ${presentCount} 个的文件`,
   namelessLibrary: '其中有一个没有名称的函数库',
@@ -60,7 +63,7 @@ export const backupZh: Translations['backup'] = {
     `${node} 将失去函数库 ${names}，因此已将其保存。加载到集群的命令：${command}`,
   plannedWithoutReplace: '本次恢复在计划时没有使用 --replace，因此已有的键会保留。要覆盖它们，请重新开始一次恢复。',
   primaryChangedInRestore:
-    '恢复期间有主节点被重启或取代，因此一些键可能已丢失或又变回了原来的值。继续操作会把所有键重新写入一遍。',
+    '恢复期间有主节点被重启或取代，或有槽被迁移，因此一些键可能已丢失或又变回了原来的值。继续操作会把所有键重新写入一遍。',
   restoredKeysStay: '客户端可能已改动恢复的键，因此它们予以保留。',
   changedSincePlan: (folder) =>
     `${folder} 中的备份在计划此次恢复之后已有变化。请回滚此次恢复（不会删除任何内容），然后重新开始恢复。`,

@@ -177,6 +177,7 @@ export const importZh: Translations['import'] = {
   differsAfterCopy: '刚复制完仍不相同。',
   copiesSaved: (command) =>
     `一些副本与源不同；源并非一直被同步，可能丢失过数据。这些副本在更新前会先保存。如需恢复：${command}`,
+  laterCopiesSaved: (folder) => `其间再次变化的副本保存在 ${folder}`,
   shardShrank: (node, leftCount, goneCount) =>
     `${node} 只剩 ${leftCount} 个键。集群中还有至少 ${goneCount} 个键的副本，可能是仅存的。如果这符合预期，请用 --accept-missing-keys 继续：副本会先保存再删除。`,
   slotsMoving: '有槽处于打开或迁移状态。',
@@ -193,6 +194,7 @@ export const importZh: Translations['import'] = {
   stillWritten: (source) => `如果客户端仍在写入 ${source}，请停止它们，或改用持续同步的导入。`,
   librariesDiffer: '无法确认每个主节点都有源的函数库。',
   notReplicated: (nodes) => `没有副本确认 ${nodes} 最近的写入，那里的故障转移可能丢失键。`,
+  replicasLackKeys: (nodes) => `这些副本的键少于其主节点，或未能执行主节点的命令，故障转移到它们会丢失键：${nodes}`,
   nodesNotLocked: (nodes) => `这些节点无法访问或拒绝 CONFIG。成为主节点后它们会接受写入：${nodes}`,
   waitingForQuiet: (source) => `${source} 不会被禁止写入。正在等待其客户端停止写入。`,
   neverQuiet: (source) => `客户端仍在写入 ${source}。请停止它们，然后继续。`,

@@ -9,14 +9,7 @@ import type { SwitchOverCue } from '../live/switch-over-cue.ts'
 import { KEYS_AT_ONCE } from './cluster-copy.ts'
 import { type Compared, compareSides } from './compare-sides.ts'
 import { Follower } from './follower.ts'
-import {
-  followLibraries,
-  type ImportEnd,
-  type ImportRun,
-  refuseGaps,
-  refuseFailures,
-  unreplicated,
-} from './import-run.ts'
+import { followLibraries, type ImportEnd, type ImportRun, refuseGaps, refuseFailures } from './import-run.ts'
 import { ClusterLock } from './source-nodes.ts'
 import { isChanging, type Failures } from './failed-keys.ts'
 
@@ -132,7 +125,11 @@ class SwitchOver {
       if (!(await (isLocked ? this.#untilEqual() : this.#untilQuiet()))) return SOMETHING_MISSED
       const failures = new Map([...this.#stillDiffering(), ...this.#failures])
       refuseFailures(failures, context)
-      const doubts = [...gaps, ...(await followLibraries(this.#run)), ...(await unreplicated(this.#follower.watch!))]
+      const doubts = [
+        ...gaps,
+        ...(await followLibraries(this.#run)),
+        ...(await this.#follower.watch!.replicas.doubts()),
+      ]
       if (this.#follower.watch!.isBlind) doubts.push(importMessages.targetWithoutInfo)
       if (isLocked) doubts.push(...(await lock.doubts()))
       if (!(await this.#follower.catchUp(true))) return SOMETHING_MISSED

@@ -61,7 +61,7 @@ export async function copyOnce(run: ImportRun): Promise<ImportEnd> {
     return {
       equalCount,
       failures: new Map([...differing, ...failures]),
-      doubts: [...doubts, ...why, ...(await unreplicated(watch))],
+      doubts: [...doubts, ...why, ...(await watch.replicas.doubts())],
     }
   }
 }
@@ -76,11 +76,6 @@ export async function followLibraries({ sides, libraries }: ImportRun): Promise<
   const present = await withPrimaries(sides.target, (nodes) => Promise.all(nodes.map(librariesIfListed)))
   const areThere = wanted.every((own) => own && present.every((there) => there && notIn(own, there).length === 0))
   return areThere ? [] : [importMessages.librariesDiffer]
-}
-
-export async function unreplicated(watch: TargetWatch): Promise<Message[]> {
-  const names = await watch.unreplicated()
-  return names.length === 0 ? [] : [importMessages.notReplicated(names.join(', '))]
 }
 
 /** @throws TribRefusal unless the user goes on without them */

@@ -55,7 +55,9 @@ export class SavedValues {
     const copies = new OverwrittenValues(`${asideFolder!}-copies`, (event) => {
       const isFirst = event.kind === 'warning' && hasCode(event.text, backupMessages.overwrittenSaved)
       const command = shellLine(['restore', '--replace', this.#target.name, copies.folder])
-      onEvent(isFirst ? { kind: 'warning', text: importMessages.copiesSaved(command) } : event)
+      if (isFirst) return onEvent({ kind: 'warning', text: importMessages.copiesSaved(command) })
+      const isLater = event.kind === 'warning' && hasCode(event.text, backupMessages.rewrittenSaved)
+      onEvent(isLater ? { kind: 'note', text: importMessages.laterCopiesSaved(`${copies.folder}-later`) } : event)
     })
     return copies
   }

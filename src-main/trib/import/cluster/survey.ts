@@ -11,7 +11,14 @@ import { listedKeys } from '../../key-scan.ts'
 import { importMessages } from '../../messages/import.ts'
 import { keySizes } from '../../mover/key-sizes.ts'
 import { countSelected, LONG_TIMEOUT_MS } from '../../mover/slot-commands.ts'
-import { lacksFieldExpiry, mostPayloadBytes, type Payload, readabilityAt } from '../../preflight/readable.ts'
+import {
+  isLikeItsPrimary,
+  refuseUnreadableAtReplica,
+  lacksFieldExpiry,
+  mostPayloadBytes,
+  type Payload,
+  readabilityAt,
+} from '../../preflight/readable.ts'
 import { bytesPerKey, refuseWithoutRoom, roomAt, smallestReplica, unknownRoom } from '../../preflight/room.ts'
 import { whatIsThere } from '../../safe-deletion.ts'
 import type { TribNode } from '../../trib-node.ts'
@@ -89,12 +96,20 @@ export class ClusterSurvey {
     return warnings.filter((warning) => warning !== undefined)
   }
 
-  /** What can't be carried over, and whether the rest goes as dumps. @throws ConnectFailure */
-  async limits({ cluster }: ImportSide): Promise<{ warnings: Message[]; usesDumps: boolean }> {
+  /**
+   * What can't be carried over, and whether the rest goes as dumps.
+   * @throws TribRefusal TARGET_REFUSES if a replica would skip what its primary takes; ConnectFailure
+   */
+  async limits({ cluster, name }: ImportSide): Promise<{ warnings: Message[]; usesDumps: boolean }> {
     const refused = new Set<Bytes>()
-    for (const owner of this.#owners.nodes)
+    for (const owner of this.#owners.nodes) {
+      const taken: Payload[] = []
       for (const payload of this.#payloads.values())
-        if (typeof (await readabilityAt(owner, [payload])) !== 'string') refused.add(payload.type)
+        if (typeof (await readabilityAt(owner, [payload])) === 'string') taken.push(payload)
+        else refused.add(payload.type)
+      for (const replica of this.#owners.replicasOf(owner))
+        if (!(await isLikeItsPrimary(replica, owner))) await refuseUnreadableAtReplica(replica, owner, taken, name)
+    }
     const lost = [...refused].filter((type) => !LENGTH_COMMANDS.has(type) || type === 'array')
     const warnings = lost.length === 0 ? [] : [importMessages.typesNotCarried(lost.map(exactText).join(', '))]
     if (this.#payloads.has(VECTOR_SET) && !refused.has(VECTOR_SET)) warnings.push(importMessages.vectorSetsNotCompared)
@@ -105,7 +120,11 @@ export class ClusterSurvey {
   }
 
   async #lacksFieldExpiry(): Promise<boolean> {
-    return (await Promise.all(this.#owners.nodes.map(lacksFieldExpiry))).includes(true)
+    return (
+      await Promise.all(
+        this.#owners.nodes.flatMap((owner) => [owner, ...this.#owners.replicasOf(owner)]).map(lacksFieldExpiry),
+      )
+    ).includes(true)
   }
 
   async #addShare(owner: TribNode, keys: readonly { key: Bytes; sizeBytes: number }[], scale: number): Promise<void> {

@@ -1,22 +1,25 @@
-import { ask } from '../../../keys/bulk/ask.ts'
 import { type SourceState, stateAt, wereReset, wipesBetween } from '../../../keys/bulk/source-state.ts'
-import { replyBytes } from '../../../resp/reply-value.ts'
-import { formatAddress } from '../../../shared/address.ts'
 import type { ClusterConnections } from '../../../topology/connections/cluster-connections.ts'
 import { PrimaryCheck } from '../../../topology/connections/primary-check.ts'
 import type { OperationContext } from '../../operation/operation-context.ts'
 import { waitFor } from '../../operation/wait-joined.ts'
 import { FAILOVER_MS, POLL_MS, whyOutdated } from './failover-wait.ts'
-
-const REPLICATION_TIMEOUT_MS = 2000
+import { ReplicaCheck } from './replica-check.ts'
 
 /** Tells whether a cluster may have lost keys that it was given. */
 export class TargetWatch {
+  readonly replicas: ReplicaCheck
   readonly #cluster: ClusterConnections
   readonly #primaries: PrimaryCheck
   readonly #states: readonly SourceState[]
 
-  private constructor(cluster: ClusterConnections, primaries: PrimaryCheck, states: readonly SourceState[]) {
+  private constructor(
+    cluster: ClusterConnections,
+    primaries: PrimaryCheck,
+    states: readonly SourceState[],
+    replicas: ReplicaCheck,
+  ) {
+    this.replicas = replicas
     this.#cluster = cluster
     this.#primaries = primaries
     this.#states = states
@@ -35,6 +38,7 @@ export class TargetWatch {
       cluster,
       primaries,
       states.filter((state) => state !== undefined),
+      await ReplicaCheck.begin(cluster),
     )
   }
 
@@ -56,16 +60,5 @@ export class TargetWatch {
       return !allowsEviction && now.evictedCount !== before.evictedCount
     })
     return (await Promise.all(losses)).includes(true)
-  }
-
-  /** The primaries of which no replica confirms the last writes, although they have one. */
-  async unreplicated(): Promise<string[]> {
-    const cluster = this.#cluster
-    const names = cluster.primaries.map(async (node) => {
-      if (!cluster.nodes.some(({ shard, role }) => shard === node.shard && role === 'replica')) return []
-      const [count] = await ask(cluster, node, [['WAIT', '1', String(REPLICATION_TIMEOUT_MS)]])
-      return replyBytes(count) === '0' ? [formatAddress(node)] : []
-    })
-    return (await Promise.all(names)).flat()
   }
 }

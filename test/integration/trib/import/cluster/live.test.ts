@@ -4,7 +4,7 @@ import { slotscope } from '../../../../tools/support/program.ts'
 import { isKindMissing } from '../../../../tools/support/server-kinds.ts'
 import { until } from '../../../../tools/support/until.ts'
 import { writeKeys } from '../../trib-cluster.ts'
-import { clusterOf, contentOf, inBackground, type Side, unfinishedOf, writesAt } from './lab.ts'
+import { clusterOf, contentOf, importing, inBackground, type Side, unfinishedOf, writesAt } from './lab.ts'
 
 const isMissing = ['redis-6.2', 'redis-8.8', 'valkey-9'].some((kind) => isKindMissing(kind, 'an import from a cluster'))
 
@@ -192,6 +192,40 @@ describe.skipIf(isMissing)('a live import from a cluster', { timeout: 240_000 },
       expect([await switched, await target.redis.get('b')], run.running.output()).toEqual([0, 'new'])
     },
   )
+
+  it('is refused, or not verified, if a replica cannot load what its primary takes', async () => {
+    const [source, target] = await Promise.all([
+      clusterOf('redis-8.8', 3),
+      clusterOf(['redis-8.6', 'redis-8.8'], 3, 0, 1),
+    ])
+    const [older, , , newer] = target.nodes
+    const hasSynced = (node) =>
+      until('it has synced', async () => (await node.text('info', 'replication')).includes('link_status:up'))
+    await newer.call('cluster', 'meet', '127.0.0.1', older.port)
+    await until('it is a replica', () =>
+      newer.call('cluster', 'replicate', target.ids[0]).then(
+        () => true,
+        () => false,
+      ),
+    )
+    await hasSynced(newer)
+    for (const node of target.nodes)
+      await until('it knows the replica', async () => (await node.text('cluster', 'nodes')).includes('slave'))
+    // The older one could not load a snapshot, so it must be able to go on where it is.
+    await older.call('set', 'b', 1)
+    await older.call('del', 'b')
+    await newer.call('cluster', 'failover')
+    await hasSynced(older)
+    await until('all agree', async () => (await target.trib('check', target.address(0))).code === 0)
+    const run = live(source, target)
+    await run.followed()
+    await source.redis.set('b', 1)
+    expect([await run.switchOver(), run.running.output()]).toEqual([
+      1,
+      expect.stringMatching(/would lose keys.*Not fully/s),
+    ])
+    expect((await importing(source, target, '--copy')).stderr).toContain(`Replica ${target.address(0)} cannot load`)
+  })
 
   it('is not verified without INFO at the target', async () => {
     const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3)])

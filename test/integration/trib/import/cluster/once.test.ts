@@ -2,6 +2,7 @@ import { Redis } from 'ioredis'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { startNodes } from '../../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../../tools/support/server-kinds.ts'
+import { until } from '../../../../tools/support/until.ts'
 import { clusterOf, contentOf, expectVerified, fill, importing, unfinishedOf } from './lab.ts'
 
 const LIBRARY = "#!lua name=lib\nredis.register_function('one', function() return 1 end)"
@@ -81,6 +82,33 @@ describe.skipIf(isMissing)('a single copy of a cluster', { timeout: 120_000 }, (
     expect([stdout.includes('again'), await target.nodes[0].call('vcard', 'b')]).toEqual([false, 300])
   })
 
+  it('is not verified while the source hides stray keys', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3)])
+    const [owner, other] = source.nodes
+    await owner.call('set', 'b', 'the only copy')
+    await other.call('cluster', 'setslot', 3300, 'importing', source.ids[0])
+    await owner.call('migrate', '127.0.0.1', other.port, 'b', 0, 5000)
+    await other.call('cluster', 'setslot', 3300, 'stable')
+    expect(await importing(source, target, '--copy')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('Found 1 key on nodes'),
+    })
+  })
+
+  it('is not verified while a replica lags, also if it had nothing to write itself', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3, 1)])
+    for (const node of target.nodes) await node.call('config', 'set', 'cluster-node-timeout', 60_000)
+    for (const node of target.nodes.slice(3))
+      await until('it has synced', async () => (await node.text('info', 'replication')).includes('link_status:up'))
+    for (const node of target.nodes.slice(3)) await node.call('client', 'pause', 100_000, 'write')
+    await source.redis.set('b', 'new')
+    await target.redis.set('b', 'new')
+    expect(await importing(source, target, '--copy')).toMatchObject({
+      code: 1,
+      stdout: expect.stringContaining('Not fully verified'),
+    })
+  })
+
   it('still knows after a resume that a stream has lost its IDMP ids', async () => {
     const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('valkey-9', 3)])
     await source.nodes[0].call('xadd', 'b', 'idmp', 'producer', 'id', '*', 'a', 1)
@@ -101,6 +129,9 @@ describe.skipIf(isMissing)('a single copy of a cluster', { timeout: 120_000 }, (
       })
     expectVerified(await importing(source, target, '--copy', '--match', 'list:*'))
     expect(await target.keyTotal()).toBe(300)
+    await server.call('acl', 'setuser', 'reader', 'on', '>word', '~*', '+@read', '+@connection', '+info')
+    const asReader = ['--copy', '--from-user', 'reader', '--from-pass', 'word', '--dry-run']
+    expect((await importing(source, target, ...asReader)).stdout).toContain('by commands')
     expectVerified(await importing(source, target, '--copy'))
     expect(await contentOf(target, true)).toEqual(await contentOf(source, true))
   })

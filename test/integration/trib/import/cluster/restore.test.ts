@@ -1,7 +1,8 @@
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { isKindMissing } from '../../../../tools/support/server-kinds.ts'
-import { clusterOf, contentOf, fill, type Side } from './lab.ts'
+import { clusterOf, contentOf, fill, type Side, unfinishedOf } from './lab.ts'
 
 const isMissing = ['redis-6.2', 'redis-8.8', 'valkey-9'].some((kind) => isKindMissing(kind, 'a restore by commands'))
 
@@ -28,6 +29,35 @@ describe.skipIf(isMissing)('a backup whose dumps the cluster cannot load', { tim
     expect(await target.redis.get('large')).toBe('former')
   })
 
+  it('has a list of more elements than Redis 6.2 takes in one command', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-6.2', 3)])
+    await source.redis.eval(
+      "for i = 1, 1100 do redis.call('rpush', KEYS[1], unpack({string.byte(string.rep('\\1', 1000), 1, -1)})) end",
+      1,
+      'b',
+    )
+    expect([(await restored(source, target)).stderr, await target.redis.llen('b')]).toEqual(['', 1_100_000])
+  })
+
+  it('is refused if its snapshot is followed by more', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('valkey-9', 3)])
+    const [node] = source.nodes
+    await node.call('set', 'b', 'old')
+    await node.call('save')
+    const more = Buffer.from('*3\r\n$3\r\nset\r\n$1\r\nb\r\n$3\r\nnew\r\n')
+    writeFileSync(
+      join(source.journalFolder, 'shard.rdb'),
+      Buffer.concat([readFileSync(join(node.folder, 'dump.rdb')), more]),
+    )
+    const restore = (...options: string[]) =>
+      target.trib('restore', target.address(0), source.journalFolder, ...options)
+    expect([(await restore()).stderr, await target.keyTotal()]).toEqual([
+      expect.stringContaining('goes on after its snapshot'),
+      0,
+    ])
+    expect([(await restore('--partial')).code, await target.redis.get('b')]).toEqual([0, 'old'])
+  })
+
   it('is refused beforehand if fields cannot expire there', async () => {
     const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-6.2', 3)])
     await fill(source, true)
@@ -37,14 +67,18 @@ describe.skipIf(isMissing)('a backup whose dumps the cluster cannot load', { tim
     ])
   })
 
-  it('is not verified if a value has lost a part', async () => {
+  it('is not verified if a value has lost a part, also after a resume', async () => {
     const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('valkey-9', 3)])
     await source.redis.xadd('b', '1-1', 'a', 1)
     await source.nodes[0].call('xgroup', 'create', 'b', 'group', 0)
     await source.nodes[0].call('xreadgroup', 'group', 'group', 'reader', 'streams', 'b', '>')
     await source.redis.xdel('b', '1-1')
-    const { stdout } = await restored(source, target)
-    expect(stdout).toMatch(/1 key was not as in the backup.*pending.*Not fully verified/s)
-    expect(stdout).not.toMatch(/\[OK\] (Verified|1 key)/)
+    await source.redis.set('a', 'refused at first')
+    await target.nodes[2].call('acl', 'setuser', 'default', '-set')
+    expect(await restored(source, target)).toMatchObject({ code: 1, stdout: expect.stringContaining('1 stream loses') })
+    await target.nodes[2].call('acl', 'setuser', 'default', '+set')
+    const { code, stdout } = await target.trib('resume', await unfinishedOf(target), '--yes')
+    expect([code, stdout]).toEqual([1, expect.stringMatching(/pending entries.*Not fully verified/s)])
+    expect(stdout).not.toMatch(/\[OK\] (Verified|\d key)/)
   })
 })
