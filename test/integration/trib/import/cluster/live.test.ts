@@ -193,38 +193,39 @@ describe.skipIf(isMissing)('a live import from a cluster', { timeout: 240_000 },
     },
   )
 
-  it('is refused, or not verified, if a replica cannot load what its primary takes', async () => {
-    const [source, target] = await Promise.all([
-      clusterOf('redis-8.8', 3),
-      clusterOf(['redis-8.6', 'redis-8.8'], 3, 0, 1),
-    ])
-    const [older, , , newer] = target.nodes
-    const hasSynced = (node) =>
-      until('it has synced', async () => (await node.text('info', 'replication')).includes('link_status:up'))
-    await newer.call('cluster', 'meet', '127.0.0.1', older.port)
+  it('is refused if a replica cannot load what its primary takes', async () => {
+    const kinds = ['redis-8.8', 'redis-8.8', 'redis-8.8', 'redis-8.6']
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf(kinds, 3, 0, 1)])
+    const [primary, , , replica] = target.nodes
+    await source.redis.set('b', 1)
+    await replica.call('cluster', 'meet', '127.0.0.1', primary.port)
     await until('it is a replica', () =>
-      newer.call('cluster', 'replicate', target.ids[0]).then(
+      replica.call('cluster', 'replicate', target.ids[0]).then(
         () => true,
         () => false,
       ),
     )
-    await hasSynced(newer)
     for (const node of target.nodes)
-      await until('it knows the replica', async () => (await node.text('cluster', 'nodes')).includes('slave'))
-    // The older one could not load a snapshot, so it must be able to go on where it is.
-    await older.call('set', 'b', 1)
-    await older.call('del', 'b')
-    await newer.call('cluster', 'failover')
-    await hasSynced(older)
-    await until('all agree', async () => (await target.trib('check', target.address(0))).code === 0)
+      await until('all know each other', async () => {
+        const lines = await node.text('cluster', 'nodes')
+        return /^(?:.* connected.*\n){4}$/.test(lines) && lines.includes('slave')
+      })
+    expect((await importing(source, target, '--live')).stderr).toContain(`Replica ${target.address(3)} cannot load`)
+  })
+
+  it('is not verified if a replica lacks keys', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3, 1)])
+    const replica = await replicaOf(target, target.nodes[0])
+    await source.redis.set('b', 1)
     const run = live(source, target)
     await run.followed()
-    await source.redis.set('b', 1)
+    await until('it has the key', async () => (await replica.call('dbsize')) === 1)
+    await replica.call('config', 'set', 'replica-read-only', 'no')
+    await replica.call('flushall')
     expect([await run.switchOver(), run.running.output()]).toEqual([
       1,
       expect.stringMatching(/would lose keys.*Not fully/s),
     ])
-    expect((await importing(source, target, '--copy')).stderr).toContain(`Replica ${target.address(0)} cannot load`)
   })
 
   it('is not verified without INFO at the target', async () => {
