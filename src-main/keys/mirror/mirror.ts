@@ -101,10 +101,6 @@ export class Mirror {
     }
   }
 
-  async sizesOf(keys: readonly Bytes[]): Promise<number[]> {
-    return (await this.#sides[0].sizesOf(keys)).map((sizeBytes) => sizeBytes ?? 0)
-  }
-
   /** For keys that the target probably lacks. */
   async add(keys: readonly Bytes[]): Promise<void> {
     // A mark is kept although its write is refused, and could pass for that of the value which is there.

@@ -39,11 +39,11 @@ export function refuseNewerFiles(
   if (unread.length > 0) onEvent({ kind: 'warning', text: backupMessages.filesNotRead(unread.join(', ')) })
 }
 
-/** Numbered copies, as `dump.rdb.1`, and those in a folder for each node. */
+/** Numbered and compressed copies, as `dump.rdb.1` and `dump.rdb.gz`, and those in a folder for each node. */
 function snapshotsElsewhere(folder: string): string[] {
   return readdirSync(folder).flatMap((entry) => {
     if (statSync(join(folder, entry), { throwIfNoEntry: false })?.isDirectory() !== true)
-      return /^[^.].*\.rdb\.\d+$/i.test(entry) ? [entry] : []
+      return /^[^.].*\.rdb\.(?:\d+|gz|zst|xz|bz2|lz4|zip)$/i.test(entry) ? [entry] : []
     // `appendOnlyFiles` has warned of a folder that can't be read.
     return namesIn(join(folder, entry), () => undefined)
       .filter(isRdbName)

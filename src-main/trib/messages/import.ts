@@ -239,6 +239,12 @@ export const importMessages = defineMessages('import', {
     `[ERR] ${node} has only ${plural(leftCount, 'key')} left. The cluster has copies of at least ${goneCount} more, which may be the last ones.`,
     '      If that is as it should be, resume with --accept-missing-keys: the copies are saved before they are deleted.',
   ],
+  sourceHasShrunk: (source: string, slots: string, keyCount: number, leftCount: number) =>
+    `${source} had ${plural(keyCount, 'key')} in slots ${slots} when this import was planned, and has only ${leftCount} there now.`,
+  shrunkRefusal: (loss: string) => [
+    `[ERR] ${loss}`,
+    '      If it has lost them, bring them back and resume. If that is as it should be, resume with --accept-missing-keys.',
+  ],
   slotsMoving: 'Slots are open or moving.',
   primariesChanging: (source: string) => `The primaries of ${source} are changing.`,
   feedBroken: (source: string) =>

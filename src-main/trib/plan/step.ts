@@ -252,6 +252,8 @@ export interface ImportClusterStep {
   readonly replace: boolean
   /** About how many keys it had when the plan was made. */
   readonly keyCount: number
+  /** How many keys each shard had then. */
+  readonly shards?: readonly { readonly slotRanges: readonly SlotRange[]; readonly keyCount: number }[]
   /** In the names under which large values are built. */
   readonly draftId: string
   /** As for a live import. The marks of the values that it has written are in a file beside it. */

@@ -22,6 +22,7 @@ import { importMessages } from '../messages/import.ts'
 import { DEFAULT_MOVE_SETTINGS } from '../mover/move-settings.ts'
 import type { ImportClusterStep } from '../plan/step.ts'
 import { refusesDumpsOf } from '../preflight/readable.ts'
+import { fullNodeWarning } from '../preflight/room.ts'
 import { TribRefusal } from '../refusal.ts'
 import { durationText } from '../transcript/lines.ts'
 import { allOrFirstFailure, type TribNode } from '../trib-node.ts'
@@ -88,6 +89,7 @@ export async function importCluster(
     do: 'import-cluster',
     nodes: [{ host: address.host, port: address.port }, ...nodes],
     ...{ db, pattern, isLive, replace, draftId, keyCount: Math.round(survey.keyCount) },
+    shards: survey.shards,
     recordPath: join(request.journalFolder, `import-${draftId}.copies`),
   }
   const question = overwriteQuestion(replace ? Math.round(survey.presentCount) : 0)
@@ -116,6 +118,7 @@ async function lookAtCluster(
   const survey = new ClusterSurvey(owners, wanted.pattern ?? '')
   await withPrimaries(source, async (primaries) => {
     for (const primary of primaries) await survey.add(await primary.inDatabase(wanted.db), isCluster)
+    for (const primary of primaries) warn(await fullNodeWarning(primary))
     const libraries = await Promise.all(primaries.map((node) => librariesToCarry(node, onEvent)))
     await announceLibraries(new Map(libraries.flatMap((each) => [...each])), view, {
       replace: wanted.replace === true,

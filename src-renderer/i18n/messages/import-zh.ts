@@ -180,6 +180,9 @@ export const importZh: Translations['import'] = {
   laterCopiesSaved: (folder) => `其间再次变化的副本保存在 ${folder}`,
   shardShrank: (node, leftCount, goneCount) =>
     `${node} 只剩 ${leftCount} 个键。集群中还有至少 ${goneCount} 个键的副本，可能是仅存的。如果这符合预期，请用 --accept-missing-keys 继续：副本会先保存再删除。`,
+  sourceHasShrunk: (source, slots, keyCount, leftCount) =>
+    `规划此导入时，${source} 在槽 ${slots} 中有 ${keyCount} 个键，现在只剩 ${leftCount} 个。`,
+  shrunkRefusal: (loss) => `${loss}如果这些键已丢失，请找回后继续；如果这符合预期，请用 --accept-missing-keys 继续。`,
   slotsMoving: '有槽处于打开或迁移状态。',
   primariesChanging: (source) => `${source} 的主节点正在变化。`,
   feedBroken: (source) => `${source} 有主节点失联、加入或被清空，或变更的键过多。将重新检查所有键。`,

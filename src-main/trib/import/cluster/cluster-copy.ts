@@ -12,6 +12,7 @@ import type { Bytes } from '../../../shared/bytes.ts'
 import type { Message } from '../../../shared/message.ts'
 import { bytesFromExact } from '../../../shared/quoting/exact-text.ts'
 import { importMessages } from '../../messages/import.ts'
+import { keySizes } from '../../mover/key-sizes.ts'
 import { MoveMeter } from '../../mover/move-meter.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import { waitFor } from '../../operation/wait-joined.ts'
@@ -20,13 +21,13 @@ import { refuseStopped, TribRefusal } from '../../refusal.ts'
 import { FAILOVER_MS, whyOutdated } from './failover-wait.ts'
 import type { ImportSide } from './open-side.ts'
 import { SavedValues } from './saved-values.ts'
+import { SideNodes } from './side-nodes.ts'
+import { FEW_KEYS, SourceWatch } from './source-watch.ts'
 import { failureRefusal } from './failed-keys.ts'
 
 export const KEYS_AT_ONCE = 1000
 /** Their names are kept in memory. */
 const MAX_FAILED_KEYS = 100_000
-/** Clients may well have deleted most of so few. */
-const FEW_KEYS = 10
 const RESHARD_MS = 24 * 3_600_000
 const AT_REST_MS = 1000
 
@@ -38,6 +39,7 @@ export interface ImportSides {
 /** Brings the chosen keys of a cluster to another one, all of them or those that are named. */
 export class ClusterCopy {
   readonly mirror: Mirror
+  readonly sourceWatch: SourceWatch
   /** Keys of the target that the source lacks, and that are no copies. */
   otherCount = 0
   /** Without it, every copy is saved before it is replaced or deleted. */
@@ -46,6 +48,7 @@ export class ClusterCopy {
   readonly #sides: ImportSides
   readonly #context: StepContext
   readonly #saved: SavedValues
+  readonly #sourceNodes: SideNodes
   readonly #pattern: GlobPattern
   /** For keys that have changed, which the throttle doesn't hold back. */
   readonly #changeMeter = new MoveMeter(() => undefined)
@@ -61,6 +64,8 @@ export class ClusterCopy {
     this.#context = context
     this.#isFirst = context.touched.length === 0
     this.#saved = new SavedValues(sides.target, context)
+    this.#sourceNodes = new SideNodes(sides.source)
+    this.sourceWatch = new SourceWatch(sides.source, step, context)
     this.#pattern = new GlobPattern(bytesFromExact(step.pattern || '*'))
     this.#changeMeter.memoryGuard = context.meter.memoryGuard
     this.mirror = new Mirror({
@@ -95,6 +100,7 @@ export class ClusterCopy {
   async all(): Promise<void> {
     this.#saved.beginAnew()
     while (!(await this.#copyFromSource()) || !(await this.dropExtra())) await this.untilAtRest()
+    if (!(await this.isSourceWhole())) await this.sourceWatch.refuseShrunk()
     await this.retry()
   }
 
@@ -150,6 +156,7 @@ export class ClusterCopy {
   close(): void {
     this.mirror.close()
     this.#saved.close()
+    this.#sourceNodes.close()
   }
 
   async #copyFromSource(): Promise<boolean> {
@@ -196,7 +203,7 @@ export class ClusterCopy {
     const { signal } = this.#context
     for (let at = 0; at < keys.length; at += KEYS_AT_ONCE) {
       for (const some of meter.portions(keys.slice(at, at + KEYS_AT_ONCE))) {
-        await meter.admit(some.length, signal, () => this.mirror.sizesOf(some))
+        await meter.admit(some.length, signal, () => this.#sizesOf(some))
         refuseStopped(signal)
         await act(some)
         refuseStopped(signal)
@@ -204,6 +211,14 @@ export class ClusterCopy {
         if (this.mirror.failures.size > MAX_FAILED_KEYS) throw failureRefusal(this.mirror.failures, false)
       }
     }
+  }
+
+  async #sizesOf(keys: readonly Bytes[]): Promise<number[]> {
+    const answers = await this.#sourceNodes.atOwners(keys, keySizes)
+    const sizes = new Map(
+      answers.flatMap(([own, measured]) => own.map((key, index) => [key, measured[index]!] as const)),
+    )
+    return keys.map((key) => sizes.get(key) ?? 0)
   }
 
   /** A primary without a saved data set is empty after a restart. Then the target has the only copies. */

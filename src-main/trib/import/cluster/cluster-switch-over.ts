@@ -130,6 +130,7 @@ class SwitchOver {
         ...(await followLibraries(this.#run)),
         ...(await this.#follower.watch!.replicas.doubts()),
       ]
+      doubts.push(...(await this.#run.copy.sourceWatch.doubts()))
       if (this.#follower.watch!.isBlind) doubts.push(importMessages.targetWithoutInfo)
       if (isLocked) doubts.push(...(await lock.doubts()))
       if (!(await this.#follower.catchUp(true))) return SOMETHING_MISSED

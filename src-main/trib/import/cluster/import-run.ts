@@ -61,7 +61,7 @@ export async function copyOnce(run: ImportRun): Promise<ImportEnd> {
     return {
       equalCount,
       failures: new Map([...differing, ...failures]),
-      doubts: [...doubts, ...why, ...(await watch.replicas.doubts())],
+      doubts: [...doubts, ...why, ...(await copy.sourceWatch.doubts()), ...(await watch.replicas.doubts())],
     }
   }
 }

@@ -1,6 +1,3 @@
-import { unlessLost } from '../../../client/connect-failure.ts'
-import { ConnectionPool } from '../../../client/connection-pool.ts'
-import { formatAddress } from '../../../shared/address.ts'
 import type { Bytes } from '../../../shared/bytes.ts'
 import { hasCode } from '../../../shared/message.ts'
 import { overwrittenByImport, OverwrittenValues } from '../../backup/overwritten-values.ts'
@@ -8,19 +5,20 @@ import { backupMessages } from '../../messages/backup.ts'
 import { importMessages } from '../../messages/import.ts'
 import type { OperationContext } from '../../operation/operation-context.ts'
 import { shellLine } from '../../shell-line.ts'
-import { TribNode } from '../../trib-node.ts'
 import type { ImportSide } from './open-side.ts'
+import { SideNodes } from './side-nodes.ts'
 
 /** Saves values of the target before an import replaces or deletes them: its own, and copies that may be newer than the source's. */
 export class SavedValues {
   readonly #target: ImportSide
-  readonly #nodes = new ConnectionPool<TribNode>()
+  readonly #nodes: SideNodes
   readonly #context: OperationContext
   readonly #replaced: OverwrittenValues
   #copies: OverwrittenValues | undefined
 
   constructor(target: ImportSide, context: OperationContext) {
     this.#target = target
+    this.#nodes = new SideNodes(target)
     this.#context = context
     this.#replaced = overwrittenByImport(context)!
   }
@@ -32,17 +30,10 @@ export class SavedValues {
 
   /** @returns the keys that are on disk now @throws TribRefusal */
   async save(keys: readonly Bytes[], whose: 'target' | 'copy'): Promise<Bytes[]> {
-    const { cluster, access } = this.#target
     if (keys.length === 0) return []
     const folder = whose === 'target' ? this.#replaced : (this.#copies ??= this.#newCopies())
-    const saved: Bytes[] = []
-    for (const [owner, own] of Map.groupBy(keys, (key) => cluster.ownerOf(key))) {
-      if (owner === undefined) continue
-      const { host, port } = owner
-      const node = this.#nodes.get(formatAddress(owner), () => TribNode.connect({ host, port }, access))
-      saved.push(...((await unlessLost(node.then((each) => folder.saveEach(each, own)))) ?? []))
-    }
-    return saved
+    const answers = await this.#nodes.atOwners(keys, (owner, own) => folder.saveEach(owner, own))
+    return answers.flatMap(([, saved]) => saved)
   }
 
   close(): void {

@@ -4,7 +4,7 @@ import { LENGTH_COMMANDS } from '../../../keys/values/key-head.ts'
 import type { Bytes } from '../../../shared/bytes.ts'
 import type { Message } from '../../../shared/message.ts'
 import { bytesFromExact, exactText } from '../../../shared/quoting/exact-text.ts'
-import { slotsOf } from '../../../shared/slots.ts'
+import { LAST_SLOT, type SlotRange, slotsOf } from '../../../shared/slots.ts'
 import type { KeyOwners } from '../../backup/key-owners.ts'
 import { countsBySlot, lookAtKeys, sampleNames } from '../../key-sample.ts'
 import { listedKeys } from '../../key-scan.ts'
@@ -31,22 +31,25 @@ const VECTOR_SET = 'vectorset'
 interface Sample {
   readonly sample: readonly Bytes[]
   readonly keyCount: number
+  readonly slotRanges: readonly SlotRange[]
 }
 
 async function sampleOfSlots(primary: TribNode): Promise<Sample> {
-  const slots = slotsOf((await primary.view()).myself.slotRanges)
+  const { slotRanges } = (await primary.view()).myself
+  const slots = slotsOf(slotRanges)
   const counts = await countSelected(primary, slots)
   const sample: Bytes[] = []
   for await (const { database, names } of sampleNames(primary, countsBySlot(slots, counts), SAMPLE_KEYS))
     if (database === primary) sample.push(...names)
-  return { sample, keyCount: counts.reduce((sum, count) => sum + count, 0) }
+  return { sample, slotRanges, keyCount: counts.reduce((sum, count) => sum + count, 0) }
 }
 
 async function sampleOfScan(server: TribNode): Promise<Sample> {
+  const slotRanges = [[0, LAST_SLOT] as const]
   const sample: Bytes[] = []
   for await (const keys of listedKeys(server))
-    if (sample.push(...keys) >= SAMPLE_KEYS) return { sample, keyCount: await server.databaseSize() }
-  return { sample, keyCount: sample.length }
+    if (sample.push(...keys) >= SAMPLE_KEYS) return { sample, slotRanges, keyCount: await server.databaseSize() }
+  return { sample, slotRanges, keyCount: sample.length }
 }
 
 /** What a source would send to a cluster, judged by a sample. */
@@ -55,6 +58,8 @@ export class ClusterSurvey {
   sizeBytes = 0
   /** How many of the keys the target has already. */
   presentCount = 0
+  /** With all their keys, whatever the pattern. */
+  readonly shards: Omit<Sample, 'sample'>[] = []
   readonly #owners: KeyOwners
   readonly #pattern: GlobPattern
   readonly #neededBytes = new Map<TribNode, number>()
@@ -68,7 +73,8 @@ export class ClusterSurvey {
 
   /** @param primary with the source's database selected @throws TribRefusal, ConnectFailure */
   async add(primary: TribNode, isCluster: boolean): Promise<void> {
-    const { sample, keyCount } = await (isCluster ? sampleOfSlots(primary) : sampleOfScan(primary))
+    const { sample, slotRanges, keyCount } = await (isCluster ? sampleOfSlots(primary) : sampleOfScan(primary))
+    this.shards.push({ slotRanges, keyCount })
     const scale = keyCount / Math.max(1, sample.length)
     const keys = sample.filter((key) => this.#pattern.matches(key))
     const [sizes, usualBytes, mostBytes] = [

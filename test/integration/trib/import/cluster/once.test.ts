@@ -1,9 +1,11 @@
+import { randomBytes } from 'node:crypto'
+import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { startNodes } from '../../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../../tools/support/server-kinds.ts'
 import { until } from '../../../../tools/support/until.ts'
-import { clusterOf, contentOf, expectVerified, fill, importing, unfinishedOf } from './lab.ts'
+import { clusterOf, contentOf, expectVerified, fill, importing, inBackground, unfinishedOf } from './lab.ts'
 
 const LIBRARY = "#!lua name=lib\nredis.register_function('one', function() return 1 end)"
 const isMissing = ['redis-6.2', 'redis-8.8', 'valkey-9'].some((kind) => isKindMissing(kind, 'an import from a cluster'))
@@ -107,6 +109,48 @@ describe.skipIf(isMissing)('a single copy of a cluster', { timeout: 120_000 }, (
       code: 1,
       stdout: expect.stringContaining('Not fully verified'),
     })
+  })
+
+  it('stops if a shard has lost its keys since the plan, and is not verified if the source evicts', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3)])
+    const [node] = source.nodes
+    const write = () =>
+      Promise.all(Array.from({ length: 100 }, (_, at) => node.call('set', `{b}${at}`, 'x'.repeat(100_000))))
+    const plan = join(target.journalFolder, 'plan.json')
+    await write()
+    await importing(source, target, '--copy', '--dry-run', '--plan-out', plan)
+    await node.call('flushall')
+    expect(await target.trib('import', target.address(0), '--plan', plan, '--yes')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('had 100 keys in slots 0-5460'),
+    })
+    await write()
+    const run = inBackground(target, 'resume', await unfinishedOf(target), '--yes', '--throttle', '30')
+    await until('it copies', async () => (await target.keyTotal()) > 0)
+    await node.call('config', 'set', 'maxmemory-policy', 'allkeys-lru')
+    await node.call(
+      'config',
+      'set',
+      'maxmemory',
+      Number(/used_memory:(\d+)/.exec(await node.text('info', 'memory'))[1]) - 500_000,
+    )
+    expect([await run.exited, run.running.output()]).toEqual([
+      1,
+      expect.stringMatching(/has evicted.*Not fully verified/s),
+    ])
+  })
+
+  it('stops before a key for which the target would evict, although its first elements are small', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-6.2', 3), clusterOf('redis-8.8', 3)])
+    const plan = join(target.journalFolder, 'plan.json')
+    await source.nodes[0].call('rpush', 'b', ...Array.from({ length: 20_000 }, (_, at) => at))
+    await target.redis.set('{b}own', 1)
+    await target.nodes[0].call('config', 'set', 'maxmemory-policy', 'allkeys-lru', 'maxmemory', '20mb')
+    await importing(source, target, '--copy', '--dry-run', '--plan-out', plan)
+    for (let at = 0; at < 30; at++) await source.nodes[0].call('rpush', 'b', randomBytes(1_000_000))
+    const { code } = await target.trib('import', target.address(0), '--plan', plan, '--yes')
+    expect([code, await target.redis.get('{b}own')]).toEqual([1, '1'])
+    expect(await target.nodes[0].text('info', 'stats')).toContain('evicted_keys:0')
   })
 
   it('still knows after a resume that a stream has lost its IDMP ids', async () => {
