@@ -37,6 +37,8 @@ export class KeyRestorer {
   keptCount = 0
   /** Keys that have expired since the backup. */
   endedCount = 0
+  /** Whether a dump was refused. */
+  usesCommands = false
   private readonly owners: KeyOwners
   private readonly target: ImportSide
   private readonly choices: RestoreChoices
@@ -113,7 +115,10 @@ export class KeyRestorer {
 
   private writerFor(db: number): DumpWriter {
     const { replace = false, signal, onEvent } = this.choices
-    const tell = (): void => onEvent({ kind: 'note', text: importMessages.copiedByCommands })
+    const tell = (): void => {
+      this.usesCommands = true
+      onEvent({ kind: 'note', text: importMessages.copiedByCommands })
+    }
     if (!this.writers.has(db))
       this.writers.set(db, new DumpWriter(this.target.cluster.in({ db }), replace, signal, tell))
     return this.writers.get(db)!

@@ -210,6 +210,7 @@ export const importMessages = defineMessages('import', {
   patternNeedsCopy: '[ERR] A server without cluster mode takes --match only with --copy, and without --live.',
   readOnlySource:
     '[ERR] The source is a read-only connection. A move deletes keys there, and --live locks it. --copy only reads it.',
+  databasesUnknown: (source: string) => `${source} doesn't tell which of its databases have keys. Only one is copied.`,
   noPrimaryBehind: (source: string) => `[ERR] ${source} leads to no primary whose keys could be copied.`,
   primaryIsRead: (replica: string, primary: string) =>
     `${replica} is a replica. The keys are read from its primary ${primary}.`,

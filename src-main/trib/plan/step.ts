@@ -271,6 +271,8 @@ export interface RestoreKeysStep {
   readonly keyCount: number
   /** When the newest of them had been written, in Unix milliseconds. Older plans lack it. */
   readonly writtenAtMs?: number | undefined
+  /** Whether the cluster can't load some of the dumps. */
+  readonly usesCommands?: boolean | undefined
   /** How many streams lose pending entries, since they go by commands. */
   readonly lossyStreamCount?: number | undefined
 }

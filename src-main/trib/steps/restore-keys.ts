@@ -37,6 +37,7 @@ export const restoreKeys: StepSpec<RestoreKeysStep> = {
     await verification?.expectArrivals({
       read: () => keysOfFiles(step, files, signal),
       replaces: () => step.replace,
+      usesCommands: () => step.usesCommands === true || restorer.usesCommands,
       libraries,
     })
     meter.expect(0, step.keyCount)

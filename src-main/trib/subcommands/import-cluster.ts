@@ -108,7 +108,9 @@ async function lookAtCluster(
     throw new TribRefusal('BAD_ARGUMENT', [importMessages.sameCluster(source.name)])
   if (OF_MIGRATE.some((name) => (settings ?? DEFAULT_MOVE_SETTINGS)[name] !== DEFAULT_MOVE_SETTINGS[name]))
     warn(importMessages.noMigrateOptions)
-  const others = (await readDatabases(source.cluster)).filled.map(({ db }) => db).filter((db) => db !== wanted.db)
+  const { filled, isCounted, count = Infinity } = await readDatabases(source.cluster)
+  if (!isCounted && count > 1) warn(importMessages.databasesUnknown(source.name))
+  const others = filled.map(({ db }) => db).filter((db) => db !== wanted.db)
   if (others.length > 0) warn(importMessages.otherDatabases(others.join(', ')))
   const { typedReplica, isCluster, servers } = source.cluster.destinationOf()
   if (servers.length === 0) throw new TribRefusal('BAD_ARGUMENT', [importMessages.noPrimaryBehind(source.name)])
@@ -118,7 +120,10 @@ async function lookAtCluster(
   const survey = new ClusterSurvey(owners, wanted.pattern ?? '')
   await withPrimaries(source, async (primaries) => {
     for (const primary of primaries) await survey.add(await primary.inDatabase(wanted.db), isCluster)
-    for (const primary of primaries) warn(await fullNodeWarning(primary))
+    for (const primary of primaries) {
+      warn(await fullNodeWarning(primary))
+      for (const text of await survey.refuseMisleadingSizes(primary, settings?.allowsEviction === true)) warn(text)
+    }
     const libraries = await Promise.all(primaries.map((node) => librariesToCarry(node, onEvent)))
     await announceLibraries(new Map(libraries.flatMap((each) => [...each])), view, {
       replace: wanted.replace === true,

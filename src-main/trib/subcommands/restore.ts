@@ -59,6 +59,7 @@ export async function restore(request: RestoreRequest): Promise<ChangeOutcome> {
         isPartial,
         keyCount: survey.keyCount + survey.endedCount,
         writtenAtMs,
+        ...(survey.foreign.remarks.length > 0 && { usesCommands: true }),
         ...(survey.foreign.lossyStreamCount > 0 && { lossyStreamCount: survey.foreign.lossyStreamCount }),
       }
       const question = replace ? questionOf(survey.presentCount, replacedLibraries) : undefined

@@ -28,6 +28,7 @@ export class Arrivals {
   private readonly source: WatchedSource | undefined
   private readonly startedAtMs: number
   private ownSourceDeletes = 0
+  private usesCommands: Expectation['usesCommands']
 
   private constructor(expected: Snapshot, facts: Facts, source: WatchedSource | undefined, startedAtMs: number) {
     this.expected = expected
@@ -38,7 +39,7 @@ export class Arrivals {
 
   /** Call it before the first key is sent. @throws TribRefusal, ConnectFailure */
   static async begin(
-    { read, replaces, libraries, source }: Expectation,
+    { read, replaces, libraries, source, usesCommands }: Expectation,
     scope: VerifiedScope,
     context: ComparisonContext,
   ): Promise<Arrivals> {
@@ -64,12 +65,14 @@ export class Arrivals {
     }
     const types = [...new Set(coming.sample.map(({ type }) => keyText(type)))].sort()
     const facts = { keyCount: coming.keyCount, sampleCount: sample.length, types, libraryCount: libraries.length }
-    return new Arrivals(
+    const arrivals = new Arrivals(
       expected,
       facts,
       source && { node: source, activity: reading && firstReading(source.name, reading) },
       startedAtMs,
     )
+    arrivals.usesCommands = usesCommands
+    return arrivals
   }
 
   /** The source counts trib's own DEL commands with those of clients. */
@@ -109,9 +112,10 @@ export class Arrivals {
       (atSource.since.deletes > atSource.ownDeletes || atSource.since.flushes > 0)
     const isLost =
       judged.outcome !== 'verified' && isDisturbed(seen) && judged.fewerCount > largeLossOf(this.facts.keyCount)
+    const isUnexplained = judged.outcome === 'verified' && judged.fewerCount > 0 && this.usesCommands?.() === true
     const verdict = isLost
       ? { ...judged, outcome: 'failed' as const, hasLostKeys: true }
-      : isExcused
+      : isExcused || isUnexplained
         ? { ...judged, outcome: 'unsure' as const }
         : judged
     return {

@@ -19,6 +19,8 @@ export interface Expectation {
   readonly replaces: (key: Bytes) => boolean
   /** The names of the function libraries that every primary must have. */
   readonly libraries: readonly Bytes[]
+  /** Whether values were written by commands. The nodes count some of those as removals, which then explain no missing key. */
+  readonly usesCommands?: (() => boolean) | undefined
   /** The server that they come from. Its clients may remove keys before their turn. */
   readonly source?: TribNode | undefined
 }

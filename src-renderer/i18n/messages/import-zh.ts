@@ -157,6 +157,7 @@ export const importZh: Translations['import'] = {
   copyFromCluster: '键不会从集群中移走。请选择复制一次，或复制并持续同步。',
   patternNeedsCopy: '源不是集群时，只有一次性复制（--copy）可以使用匹配模式。',
   readOnlySource: '源是只读连接。移动会删除源上的键，持续同步会锁定它；一次性复制（--copy）只读取它。',
+  databasesUnknown: (source) => `${source} 没有告知哪些数据库中有键。只会复制其中一个。`,
   noPrimaryBehind: (source) => `通过 ${source} 找不到可复制键的主节点。`,
   primaryIsRead: (replica, primary) => `${replica} 是副本。将从它的主节点 ${primary} 读取键。`,
   copyByCommands: '一次性复制（--copy）会改用命令写入这些值。',

@@ -19,7 +19,15 @@ import {
   type Payload,
   readabilityAt,
 } from '../../preflight/readable.ts'
-import { bytesPerKey, refuseWithoutRoom, roomAt, smallestReplica, unknownRoom } from '../../preflight/room.ts'
+import {
+  bytesPerKey,
+  refuseWithoutRoom,
+  roomAt,
+  smallestReplica,
+  unknownRoom,
+  unmeasuredWarning,
+} from '../../preflight/room.ts'
+import { refuseLargerEncodings } from '../../preflight/encodings.ts'
 import { whatIsThere } from '../../safe-deletion.ts'
 import type { TribNode } from '../../trib-node.ts'
 import type { ImportSide } from './open-side.ts'
@@ -88,6 +96,21 @@ export class ClusterSurvey {
       primary,
       keys.filter((_, index) => sizes[index]! <= mostBytes),
     )
+  }
+
+  /**
+   * Whether sizes at a primary of the source tell what its keys need at the target.
+   * @returns warnings @throws TribRefusal TARGET_REFUSES if a primary could evict for larger ones; ConnectFailure
+   */
+  async refuseMisleadingSizes(source: TribNode, allowsEviction: boolean): Promise<Message[]> {
+    const warnings: (Message | undefined)[] = []
+    for (const owner of this.#owners.nodes) {
+      const room = (await roomAt(owner)) ?? (await smallestReplica(owner, this.#owners.replicasOf(owner)))?.room
+      if (room === undefined) continue
+      await refuseLargerEncodings(source, owner, room, allowsEviction)
+      warnings.push(await unmeasuredWarning(source, owner.name, room))
+    }
+    return warnings.filter((warning) => warning !== undefined).slice(0, 1)
   }
 
   /** @returns warnings @throws TribRefusal TARGET_REFUSES if a primary has no room; ConnectFailure */

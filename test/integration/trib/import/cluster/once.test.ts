@@ -153,6 +153,16 @@ describe.skipIf(isMissing)('a single copy of a cluster', { timeout: 120_000 }, (
     expect(await target.nodes[0].text('info', 'stats')).toContain('evicted_keys:0')
   })
 
+  it('is refused if a target that evicts would not compress lists as the source does', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3)])
+    await source.nodes[2].call('config', 'set', 'list-compress-depth', 1)
+    await target.nodes[1].call('config', 'set', 'maxmemory-policy', 'allkeys-lru', 'maxmemory', '30mb')
+    expect(await importing(source, target, '--copy')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('list-compress-depth'),
+    })
+  })
+
   it('still knows after a resume that a stream has lost its IDMP ids', async () => {
     const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('valkey-9', 3)])
     await source.nodes[0].call('xadd', 'b', 'idmp', 'producer', 'id', '*', 'a', 1)

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { isKindMissing } from '../../../../tools/support/server-kinds.ts'
+import { until } from '../../../../tools/support/until.ts'
 import { clusterOf, contentOf, fill, type Side, unfinishedOf } from './lab.ts'
 
 const isMissing = ['redis-6.2', 'redis-8.8', 'valkey-9'].some((kind) => isKindMissing(kind, 'a restore by commands'))
@@ -56,6 +57,15 @@ describe.skipIf(isMissing)('a backup whose dumps the cluster cannot load', { tim
       0,
     ])
     expect([(await restore('--partial')).code, await target.redis.get('b')]).toEqual([0, 'old'])
+  })
+
+  it('is not verified if keys are gone, although its own commands look like deletions', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('valkey-9', 3)])
+    await Promise.all(Array.from({ length: 300 }, (_, at) => source.nodes[0].call('hset', `{b}${at}`, 'a', 1)))
+    const running = restored(source, target, '--throttle', '100')
+    await until('some have arrived', async () => (await target.keyTotal()) >= 100)
+    await target.nodes[0].call('del', ...(await target.nodes[0].call('keys', '{b}*')).slice(0, 60))
+    expect((await running).stdout).not.toContain('[OK] Verified')
   })
 
   it('is refused beforehand if fields cannot expire there', async () => {
