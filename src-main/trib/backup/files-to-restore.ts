@@ -104,6 +104,8 @@ function withoutEarlierFiles(
 }
 
 function readFolder(folder: string): readonly KeyFile[] {
+  if (existsSync(folder) && statSync(folder).isFile())
+    throw new TribRefusal('BAD_ARGUMENT', [backupMessages.fileForFolder(folder)])
   try {
     return keyFilesIn(folder)
   } catch (error) {

@@ -8,6 +8,7 @@ export const backupMessages = defineMessages('backup', {
   unfinished: (folder: string) =>
     `[ERR] The backup in ${folder} was not finished: keys are missing. --partial restores those it holds.`,
   noBackup: (folder: string) => `[ERR] There is no backup in ${folder}`,
+  fileForFolder: (file: string) => `[ERR] ${file} is a file. Name the folder that holds the backup or the RDB files.`,
   unfinishedLeftOut: (folder: string, count: number, suffix: string) =>
     `A backup into ${folder} was not finished: what it holds in ${count} file(s) named *${suffix} is left out. --partial restores it, too.`,
   fileMissing: (file: string) => `${file} is missing`,

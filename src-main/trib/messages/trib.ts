@@ -65,8 +65,8 @@ export const tribMessages = defineMessages('trib', {
     `[ERR] Operation ${operationId} is being rolled back: slotscope trib rollback ${operationId}`,
   alreadyEnded: (operationId: string, isDone: boolean) =>
     `[ERR] Operation ${operationId} has ended: it was ${isDone ? 'carried out' : 'rolled back'}.`,
-  howToGoOn: (operationId: string) => [
-    `      To continue: slotscope trib resume ${operationId}`,
+  howToGoOn: (operationId: string, canResume: boolean) => [
+    ...(canResume ? [`      To continue: slotscope trib resume ${operationId}`] : []),
     `      To undo:     slotscope trib rollback ${operationId}`,
   ],
   notSettled: (seconds: number, what: string) =>

@@ -199,7 +199,11 @@ export async function rollBackOperation(operationId: string, request: RunRequest
         async (checked) => {
           const { journal, state } = Journal.reopen(folder, operationId)
           journal.append({ record: 'rolling-back', pid: process.pid, at: new Date().toISOString() })
-          await closing(journal, () => new Executor(header.plan.steps, journal, checked, state).rollBack())
+          await closing(
+            journal,
+            () => new Executor(header.plan.steps, journal, checked, state).rollBack(),
+            isOfMoves(header.plan),
+          )
         },
       )
       await renewIdsOfNewcomers(header.plan, context)
@@ -257,10 +261,10 @@ async function noting<T>(folder: string, operationId: string, check: () => Promi
     return await check()
   } catch (error) {
     const refusal = asRefusal(error)
-    const { journal } = Journal.reopen(folder, operationId)
+    const { journal, state } = Journal.reopen(folder, operationId)
     journal.append(failedRecord(0, refusal))
     journal.close()
-    throw withAdvice(refusal, journal)
+    throw withAdvice(refusal, journal, !state.isRollingBack || isOfMoves(state.header.plan))
   }
 }
 
@@ -281,6 +285,11 @@ async function refuseHalfUndone(
       throw beingRolledBack(operationId)
 }
 
+/** Only such an operation can go forward again after its rollback has failed. */
+function isOfMoves({ steps }: OperationPlan): boolean {
+  return steps.some((step) => step.do === 'move-slots' || step.do === 'import-keys')
+}
+
 function beingRolledBack(operationId: string): TribRefusal {
   return new TribRefusal('BAD_PLAN', [tribMessages.beingRolledBack(operationId)])
 }
@@ -288,8 +297,8 @@ function beingRolledBack(operationId: string): TribRefusal {
 /** Checked again once the nodes are locked, because another process may have ended the operation meanwhile. */
 function resumable(operationId: string, folder: string): JournalState {
   const state = unfinished(operationId, folder)
-  const isOfMoves = state.header.plan.steps.some((step) => step.do === 'move-slots' || step.do === 'import-keys')
-  if (state.isRollingBack && (state.failure === undefined || !isOfMoves)) throw beingRolledBack(operationId)
+  if (state.isRollingBack && (state.failure === undefined || !isOfMoves(state.header.plan)))
+    throw beingRolledBack(operationId)
   return state
 }
 
@@ -306,11 +315,11 @@ function unfinished(operationId: string, folder: string): JournalState {
   return state
 }
 
-async function closing(journal: Journal, act: () => Promise<void>): Promise<void> {
+async function closing(journal: Journal, act: () => Promise<void>, canResume = true): Promise<void> {
   try {
     await act()
   } catch (error) {
-    throw withAdvice(error, journal)
+    throw withAdvice(error, journal, canResume)
   } finally {
     journal.close()
   }
@@ -403,8 +412,8 @@ function logEvent(log: OperationLog, event: TribEvent, nodes: NodePool): void {
 }
 
 /** Adds how to go on. The user must know, whatever stopped the operation. */
-function withAdvice(error: unknown, { operationId }: Journal): unknown {
+function withAdvice(error: unknown, { operationId }: Journal, canResume: boolean): unknown {
   const refusal = asRefusal(error)
   if (!(refusal instanceof TribRefusal)) return refusal
-  return new TribRefusal(refusal.code, [...refusal.parts, tribMessages.howToGoOn(operationId)], operationId)
+  return new TribRefusal(refusal.code, [...refusal.parts, tribMessages.howToGoOn(operationId, canResume)], operationId)
 }

@@ -6,6 +6,7 @@ export const backupZh: Translations['backup'] = {
   unreachableKey: (key, node) => `${node} 上的 ${key}`,
   unfinished: (folder) => `${folder} 中有未完成的备份，它缺少部分键。`,
   noBackup: (folder) => `${folder} 中没有备份。`,
+  fileForFolder: (file) => `${file} 是一个文件。请指定存放备份（或每个分片各一个 RDB 文件）的文件夹。`,
   unfinishedLeftOut: (folder) => `${folder} 中有未完成的备份，它缺少部分键。`,
   fileMissing: (file) => `缺少 ${file}`,
   noBackupWithHint: (folder) => `${folder} 中没有备份。`,

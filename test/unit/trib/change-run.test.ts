@@ -226,7 +226,9 @@ describe('a change while it runs', () => {
 
   it('fails without the commands for which the app has buttons', async () => {
     const { run } = started(() =>
-      Promise.reject(new TribRefusal('MOVE_FAILED', ['[ERR] No. To undo: wait', tribMessages.howToGoOn('reshard-1')])),
+      Promise.reject(
+        new TribRefusal('MOVE_FAILED', ['[ERR] No. To undo: wait', tribMessages.howToGoOn('reshard-1', true)]),
+      ),
     )
     await run.ended
     expect(run.progress.message).toBe('No. To undo: wait')

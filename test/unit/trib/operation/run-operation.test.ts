@@ -15,7 +15,7 @@ import {
   type RunRequest,
 } from '../../../../src-main/trib/operation/run-operation.ts'
 import type { OperationPlan } from '../../../../src-main/trib/plan/operation-plan.ts'
-import type { TribRefusal } from '../../../../src-main/trib/refusal.ts'
+import { TribRefusal } from '../../../../src-main/trib/refusal.ts'
 import { Journal } from '../../../../src-main/trib/operation/journal.ts'
 import { RoomWatch } from '../../../../src-main/trib/preflight/room-watch.ts'
 import { importLive } from '../../../../src-main/trib/steps/import-live.ts'
@@ -294,6 +294,14 @@ describe('an operation that failed half way', () => {
       '[WARNING] Careful',
       expect.stringContaining('[OK] Verified'),
     ])
+  })
+
+  it('advises no resume after a rollback that has failed', async () => {
+    const operationId = (await failHalfWay()).operationId!
+    vi.spyOn(closeSlot, 'undo').mockRejectedValueOnce(new TribRefusal('COMMAND_FAILED', ['[ERR] No']))
+    await expect(rollBackOperation(operationId, request())).rejects.toMatchObject({
+      lines: ['[ERR] No', `      To undo:     slotscope trib rollback ${operationId}`],
+    })
   })
 
   it('does not go on once it is being taken back', async () => {

@@ -237,6 +237,12 @@ describe('trib restore', () => {
     ])
   })
 
+  it('asks for the folder if it is given a file', async () => {
+    keep('keys-x.jsonl', keyNamed(A))
+    folder = join(folder, 'keys-x.jsonl')
+    expect((await restore()).problems).toEqual([expect.stringContaining(`${folder} is a file. Name the folder`)])
+  })
+
   it('needs a healthy cluster', async () => {
     keep('keys-x.jsonl', keyNamed(A))
     cluster.node('b').slots = '8193-16383'
