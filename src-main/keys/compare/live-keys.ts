@@ -57,11 +57,27 @@ export class LiveKeys implements KeySource {
   }
 
   async headsOf(keys: readonly Bytes[]): Promise<KeyState[]> {
-    return (await this.#withExpiries('TYPE', keys)).map((delivery) => {
+    const heads = (await this.#withExpiries('TYPE', keys)).map((delivery): KeyState => {
       if (delivery.failure !== undefined) return this.#unread(delivery.failure)
       const type = replyBytes(delivery.replies[0]) ?? 'none'
       return type === 'none' ? undefined : foundKey(type, undefined, delivery)
     })
+    const emptied = await this.emptyHashesAmong(
+      keys.filter((_, index) => isFound(heads[index]) && heads[index].type === 'hash'),
+    )
+    const read = await this.digestsOf(emptied)
+    const states = new Map(emptied.map((key, index) => [key, read[index]]))
+    return keys.map((key, index) => (states.has(key) ? states.get(key) : heads[index]))
+  }
+
+  /**
+   * A hash whose fields have all expired exists until the server gets to it, which takes Redis 8.6 and 8.8 minutes in a cluster.
+   * HRANDFIELD makes Redis remove it. Valkey may also answer nothing if only most fields have expired.
+   * @returns the keys that show no field
+   */
+  async emptyHashesAmong(keys: readonly Bytes[]): Promise<Bytes[]> {
+    const deliveries = await this.#sender.readEach([['HRANDFIELD']], keys)
+    return keys.filter((_, index) => deliveries[index]!.replies[0]?.type === 'nil')
   }
 
   async dumpsOf(keys: readonly Bytes[]): Promise<KeyState[]> {

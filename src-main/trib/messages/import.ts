@@ -221,6 +221,8 @@ export const importMessages = defineMessages('import', {
     `To copy and compare: about ${plural(keys, 'key')}, ${size}, ${usesDumps ? 'as dumps' : 'by commands'}, in about ${duration}.`,
   typesNotCarried: (types: string) =>
     `Keys of these types can't be carried over, since the cluster can't load them: ${types}`,
+  typesNotAsked: (types: string) =>
+    `Whether the cluster can load dumps of these types is not known, since it can't be asked with RESTORE: ${types}`,
   vectorSetsNotCompared:
     "Vector sets are copied, but their copies have other dumps and can't be compared. The import then ends only with --accept-missing-keys.",
   fieldExpiriesNotCarried: "Hashes whose fields expire can't be carried over, since the cluster has no HPEXPIRE.",

@@ -166,6 +166,7 @@ export const importZh: Translations['import'] = {
   toCopy: (keys, size, duration, usesDumps) =>
     `将${usesDumps ? '以转储' : '用命令'}复制并比较约 ${keys} 个键，${size}，约需 ${duration}。`,
   typesNotCarried: (types) => `集群无法加载这些类型的键，因此无法迁移：${types}`,
+  typesNotAsked: (types) => `无法用 RESTORE 询问集群，因此不知道它能否加载这些类型的转储：${types}`,
   vectorSetsNotCompared:
     '向量集会被复制，但副本的转储不同，无法比较。届时只有加上 --accept-missing-keys 才能结束导入。',
   fieldExpiriesNotCarried: '集群没有 HPEXPIRE，因此字段会过期的哈希无法迁移。',

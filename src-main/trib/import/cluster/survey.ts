@@ -130,17 +130,21 @@ export class ClusterSurvey {
    * @throws TribRefusal TARGET_REFUSES if a replica would skip what its primary takes; ConnectFailure
    */
   async limits({ cluster, name }: ImportSide): Promise<{ warnings: Message[]; usesDumps: boolean }> {
-    const refused = new Set<Bytes>()
+    const [refused, unasked] = [new Set<Bytes>(), new Set<Bytes>()]
     for (const owner of this.#owners.nodes) {
       const taken: Payload[] = []
-      for (const payload of this.#payloads.values())
-        if (typeof (await readabilityAt(owner, [payload])) === 'string') taken.push(payload)
+      for (const payload of this.#payloads.values()) {
+        const found = await readabilityAt(owner, [payload])
+        if (found === 'unknown') unasked.add(payload.type)
+        if (typeof found === 'string') taken.push(payload)
         else refused.add(payload.type)
+      }
       for (const replica of this.#owners.replicasOf(owner))
         if (!(await isLikeItsPrimary(replica, owner))) await refuseUnreadableAtReplica(replica, owner, taken, name)
     }
     const lost = [...refused].filter((type) => !LENGTH_COMMANDS.has(type) || type === 'array')
     const warnings = lost.length === 0 ? [] : [importMessages.typesNotCarried(lost.map(exactText).join(', '))]
+    if (unasked.size > 0) warnings.push(importMessages.typesNotAsked([...unasked].map(exactText).join(', ')))
     if (this.#payloads.has(VECTOR_SET) && !refused.has(VECTOR_SET)) warnings.push(importMessages.vectorSetsNotCompared)
     const states = await Promise.all(cluster.primaries.map((node) => stateAt(cluster, node)))
     if (states.some((state) => state?.hasExpiringFields) && (await this.#lacksFieldExpiry()))

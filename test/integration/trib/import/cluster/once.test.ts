@@ -10,6 +10,14 @@ import { clusterOf, contentOf, expectVerified, fill, importing, inBackground, un
 const LIBRARY = "#!lua name=lib\nredis.register_function('one', function() return 1 end)"
 const isMissing = ['redis-6.2', 'redis-8.8', 'valkey-9'].some((kind) => isKindMissing(kind, 'an import from a cluster'))
 
+/** Redis 8.8 removes only some of them a second. */
+async function leaveEmptyHashes({ redis }): Promise<string[]> {
+  const names = Array.from({ length: 900 }, (_, at) => `session:${at}`)
+  await Promise.all(names.map((name) => redis.call('hsetex', name, 'px', 200, 'fields', 1, 'old', 1)))
+  await until('they have expired', async () => (await redis.hkeys(names.at(-1))).length === 0)
+  return names
+}
+
 describe.skipIf(isMissing)('a single copy of a cluster', { timeout: 120_000 }, () => {
   it.each([
     ['redis-6.2', 'redis-8.8', 'as dumps'],
@@ -55,6 +63,30 @@ describe.skipIf(isMissing)('a single copy of a cluster', { timeout: 120_000 }, (
       1,
       ['mine'],
     ])
+  })
+
+  it('takes a hash whose fields have all expired for gone', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('valkey-9', 3)])
+    await source.redis.set('plain', 1)
+    await leaveEmptyHashes(source)
+    expectVerified(await importing(source, target, '--copy'))
+    expect(await target.keyTotal()).toBe(1)
+  })
+
+  it('copies a key whose name such a hash has at the target', async () => {
+    const [source, target] = await Promise.all([clusterOf('valkey-9', 3), clusterOf('redis-8.8', 3)])
+    for (const name of await leaveEmptyHashes(target)) await source.redis.hset(name, 'new', 1)
+    expectVerified(await importing(source, target, '--copy'))
+    expect(await contentOf(target, true)).toEqual(await contentOf(source, true))
+  })
+
+  it('says if it cannot ask the target what it can load', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3)])
+    await source.nodes[0].call('arset', '{b}array', 0, 'x')
+    for (const node of target.nodes) await node.call('acl', 'setuser', 'default', '-restore', '-function|restore')
+    expect((await importing(source, target, '--copy', '--dry-run')).stdout).toContain(
+      "can't be asked with RESTORE: array",
+    )
   })
 
   it('says beforehand what cannot be carried over, and is not verified without it', async () => {
