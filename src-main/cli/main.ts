@@ -7,24 +7,35 @@ const BROKEN_PIPE_CODE = 141
 /** trib must not leave a cluster in the midst of a change, and a server must not lose its data with its log. */
 const OUTLIVING_COMMANDS = ['trib', 'node', 'sentinel']
 
-/** If the reader of our output is gone (`slotscope … | head`), exits silently, as other command-line tools do. A command that had ended keeps its code. */
-function handleBrokenPipe(stream: NodeJS.WriteStream, goesOn: boolean): void {
+let hasLostOutput = false
+
+/**
+ * If the reader of our output is gone (`slotscope … | head`), exits silently, as other command-line tools do. A command that had ended keeps its code.
+ * Any other error, such as a full disk, fails the command.
+ */
+function handleWriteErrors(stream: NodeJS.WriteStream, goesOn: boolean): void {
   stream.on('error', (error: NodeJS.ErrnoException) => {
-    if (error.code !== 'EPIPE') throw error
-    if (!goesOn) process.exit(process.exitCode ?? BROKEN_PIPE_CODE)
+    if (error.code !== 'EPIPE') {
+      if (!hasLostOutput && stream === process.stdout)
+        process.stderr.write(`slotscope: the output can't be written: ${error.message}\n`)
+      hasLostOutput = true
+    }
+    if (!goesOn) process.exit(hasLostOutput ? 1 : (process.exitCode ?? BROKEN_PIPE_CODE))
   })
 }
 
 /** Exits as soon as all output is written, even if something would still keep the process alive. */
 function finish(exitCode: number): void {
   process.exitCode = exitCode
-  process.stdout.write('', () => process.stderr.write('', () => process.exit()))
+  // A stream reports an error only after it has called back.
+  const exit = (): void => void setImmediate(() => process.exit(hasLostOutput ? exitCode || 1 : exitCode))
+  process.stdout.write('', () => process.stderr.write('', exit))
 }
 
 async function start(): Promise<void> {
   const argv = givenArguments()
   for (const stream of [process.stdout, process.stderr])
-    handleBrokenPipe(stream, OUTLIVING_COMMANDS.includes(argv[0] ?? ''))
+    handleWriteErrors(stream, OUTLIVING_COMMANDS.includes(argv[0] ?? ''))
   try {
     finish(await runSlotscope(argv, processIo()))
   } catch (error) {
