@@ -5,6 +5,7 @@ import type { Message } from '../../shared/message.ts'
 import { bulkMessages } from '../messages/bulk.ts'
 import { type RetryingSender, type Delivery, type KeyRequest, tookMs, undone } from './retrying-sender.ts'
 import { clearCommand, Draft, DRAFT_TTL_MS, DraftNames, expiryCommand, type Extent } from './draft.ts'
+import { emptyHashesAmong } from './empty-hashes.ts'
 import { featuresOf, probeOf, type StreamFeature } from './fill-commands.ts'
 import type { Loss } from './findings.ts'
 import { hasExpired, type Piece, type Value } from './piece.ts'
@@ -80,6 +81,7 @@ export class KeyWriter {
     const atOnce = this.#sender.cluster.service?.hasOwnDumps ? ['string'] : ['string', 'dump']
     await this.#fill(writes.filter(({ piece }) => !atOnce.includes(piece.value.form) && !hasExpired(piece)))
     await this.#publish(writes)
+    await this.#publishOverEmptyHashes(writes)
     await this.#discard(writes)
     return writes.map(({ result }) => result!)
   }
@@ -91,6 +93,7 @@ export class KeyWriter {
         write = { ...write, piece }
         await this.#fill([write])
         if (!piece.hasMore) await this.#publish([write])
+        await this.#publishOverEmptyHashes([write])
         if (write.result !== undefined) await this.#discard([write])
         return write.result
       },
@@ -194,6 +197,18 @@ export class KeyWriter {
           (isServerError(result!.reason, FORBIDDEN_KEY) || isUnavailable(result!.reason)),
       ),
     )
+  }
+
+  /** Such a hash only seems to have the name. The second try overwrites nothing either. */
+  async #publishOverEmptyHashes(writes: readonly Write[]): Promise<void> {
+    const kept = writes.flatMap(({ result }) => result?.kept ?? [])
+    if (kept.length === 0) return
+    const types = await this.#sender.readEach([['TYPE']], kept)
+    const hashes = kept.filter((_, index) => replyBytes(types[index]!.replies[0]) === 'hash')
+    const empty = new Set<Bytes | undefined>(await emptyHashesAmong(this.#sender, hashes))
+    const again = writes.filter(({ result }) => empty.has(result?.kept))
+    for (const write of again) write.result = undefined
+    if (again.length > 0) await this.#publish(again)
   }
 
   async #publishByCopy(writes: readonly Write[]): Promise<void> {

@@ -2,6 +2,7 @@ import { formatCount } from '../../shared/format.ts'
 import { ask } from '../bulk/ask.ts'
 import { compareMessages } from '../messages/compare.ts'
 import { sum } from '../sizes/joined-tallies.ts'
+import { unservedSlotCount } from '../walk/key-walk.ts'
 import type { Finding } from './compare-data.ts'
 import type { LiveKeys } from './live-keys.ts'
 import { NameSet } from './name-set.ts'
@@ -28,10 +29,11 @@ export function noteCounts(db: number, outcome: Finding | 'equal', keyCount: num
   else tally.add({ of: 'database', db, name: '', ...outcome })
 }
 
-/** NaN unless every primary says. */
+/** NaN unless every slot has a primary, and each of them says. */
 async function toldKeyCount({ cluster }: LiveKeys): Promise<number> {
   const { service, primaries } = cluster
   if (primaries.length === 0 || service?.hasStaleKeyCounts || (service?.layout ?? 'nodes') !== 'nodes') return NaN
+  if (unservedSlotCount(cluster.topology, { pattern: '' }) > 0) return NaN
   const replies = await Promise.all(primaries.map((node) => ask(cluster, node, [['DBSIZE']])))
   return sum(replies.map(([size]) => (size?.type === 'integer' ? Number(size.value) : NaN)))
 }

@@ -6,6 +6,7 @@ import type { ClusterConnections } from '../../topology/connections/cluster-conn
 import type { ScanSpeed } from '../../topology/connections/connections-data.ts'
 import { Digest } from '../bulk/digest.ts'
 import { valueOfDump } from '../bulk/dump-value.ts'
+import { emptyHashesAmong } from '../bulk/empty-hashes.ts'
 import { KeyReader } from '../bulk/key-reader.ts'
 import { isWhole, type Piece, PIECE_BYTES } from '../bulk/piece.ts'
 import { expiryIn, isExpiryVague } from '../bulk/replies.ts'
@@ -62,22 +63,13 @@ export class LiveKeys implements KeySource {
       const type = replyBytes(delivery.replies[0]) ?? 'none'
       return type === 'none' ? undefined : foundKey(type, undefined, delivery)
     })
-    const emptied = await this.emptyHashesAmong(
+    const emptied = await emptyHashesAmong(
+      this.#sender,
       keys.filter((_, index) => isFound(heads[index]) && heads[index].type === 'hash'),
     )
     const read = await this.digestsOf(emptied)
     const states = new Map(emptied.map((key, index) => [key, read[index]]))
     return keys.map((key, index) => (states.has(key) ? states.get(key) : heads[index]))
-  }
-
-  /**
-   * A hash whose fields have all expired exists until the server gets to it, which takes Redis 8.6 and 8.8 minutes in a cluster.
-   * HRANDFIELD makes Redis remove it. Valkey may also answer nothing if only most fields have expired.
-   * @returns the keys that show no field
-   */
-  async emptyHashesAmong(keys: readonly Bytes[]): Promise<Bytes[]> {
-    const deliveries = await this.#sender.readEach([['HRANDFIELD']], keys)
-    return keys.filter((_, index) => deliveries[index]!.replies[0]?.type === 'nil')
   }
 
   async dumpsOf(keys: readonly Bytes[]): Promise<KeyState[]> {

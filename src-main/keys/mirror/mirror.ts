@@ -135,8 +135,7 @@ export class Mirror {
     own.add(equal)
     for (const key of taken) this.#fail(key, bulkMessages.exists)
     await this.#copy([...formers.keys()], formers)
-    const inTheWay = await this.#copy(absent, new Map())
-    await this.#copy(await this.#sides[1].emptyHashesAmong(inTheWay), new Map())
+    await this.#copy(absent, new Map())
     return [...absent, ...formers.keys(), ...taken, ...unread]
   }
 

@@ -249,7 +249,10 @@ function mayHold({ kind, shards, nodes }: Topology, { nodeId }: NodeLabel, { slo
   return [...owned, ...imported].some(([first, last]) => first <= slots[1] && slots[0] <= last)
 }
 
-function unservedSlotCount({ kind, shards }: Topology, { slots: [from, to] = [0, SLOT_COUNT - 1] }: KeyFilter): number {
+export function unservedSlotCount(
+  { kind, shards }: Topology,
+  { slots: [from, to] = [0, SLOT_COUNT - 1] }: KeyFilter,
+): number {
   if (kind !== 'cluster') return 0
   const served = shards
     .flatMap(({ slotRanges }) => slotRanges)

@@ -248,7 +248,10 @@ export const importMessages = defineMessages('import', {
     `[ERR] ${loss}`,
     '      If it has lost them, bring them back and resume. If that is as it should be, resume with --accept-missing-keys.',
   ],
-  slotsMoving: 'Slots are open or moving.',
+  slotsMoving:
+    'Slots are open or moving, at the source or in the cluster. If no reshard runs, close them: slotscope trib fix',
+  shardsUnknown: (source: string) =>
+    `[ERR] ${source} says that it is a node of a cluster, but does not list its nodes.`,
   primariesChanging: (source: string) => `The primaries of ${source} are changing.`,
   feedBroken: (source: string) =>
     `A primary of ${source} was lost, added or emptied, or too many keys have changed. Going through all keys again.`,

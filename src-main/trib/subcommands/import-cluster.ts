@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
-import { readDatabases } from '../../topology/connections/databases.ts'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import { formatCount, formatDecimalBytes } from '../../shared/format.ts'
 import type { Message } from '../../shared/message.ts'
@@ -10,7 +9,7 @@ import { carryOut, type ChangeOutcome, type ChangeRequest } from '../change/chan
 import type { ClusterView } from '../cluster-view.ts'
 import { librariesToCarry } from '../function-libraries.ts'
 import { type ImportSide, openSide } from '../import/cluster/open-side.ts'
-import { withPrimaries } from '../import/cluster/source-nodes.ts'
+import { otherDatabasesOf, withPrimaries } from '../import/cluster/source-nodes.ts'
 import { ClusterSurvey } from '../import/cluster/survey.ts'
 import { overwriteQuestion, warnOfSettings } from '../import/describe-source.ts'
 import { connectSource, logInAtSource } from '../import/import-source.ts'
@@ -108,10 +107,7 @@ async function lookAtCluster(
     throw new TribRefusal('BAD_ARGUMENT', [importMessages.sameCluster(source.name)])
   if (OF_MIGRATE.some((name) => (settings ?? DEFAULT_MOVE_SETTINGS)[name] !== DEFAULT_MOVE_SETTINGS[name]))
     warn(importMessages.noMigrateOptions)
-  const { filled, isCounted, count = Infinity } = await readDatabases(source.cluster)
-  if (!isCounted && count > 1) warn(importMessages.databasesUnknown(source.name))
-  const others = filled.map(({ db }) => db).filter((db) => db !== wanted.db)
-  if (others.length > 0) warn(importMessages.otherDatabases(others.join(', ')))
+  for (const text of await otherDatabasesOf(source, wanted.db)) warn(text)
   const { typedReplica, isCluster, servers } = source.cluster.destinationOf()
   if (servers.length === 0) throw new TribRefusal('BAD_ARGUMENT', [importMessages.noPrimaryBehind(source.name)])
   if (!isCluster && typedReplica !== undefined)
@@ -119,6 +115,9 @@ async function lookAtCluster(
   const owners = new KeyOwners(view.loaded)
   const survey = new ClusterSurvey(owners, wanted.pattern ?? '')
   await withPrimaries(source, async (primaries) => {
+    // It may hold one shard of several, and doesn't say where the others are.
+    if (!isCluster && (await isClusterNode(primaries[0]!)))
+      throw new TribRefusal('NOT_A_CLUSTER', [importMessages.shardsUnknown(source.name)])
     for (const primary of primaries) await survey.add(await primary.inDatabase(wanted.db), isCluster)
     for (const primary of primaries) {
       warn(await fullNodeWarning(primary))

@@ -185,7 +185,8 @@ export const importZh: Translations['import'] = {
   sourceHasShrunk: (source, slots, keyCount, leftCount) =>
     `规划此导入时，${source} 在槽 ${slots} 中有 ${keyCount} 个键，现在只剩 ${leftCount} 个。`,
   shrunkRefusal: (loss) => `${loss}如果这些键已丢失，请找回后继续；如果这符合预期，请用 --accept-missing-keys 继续。`,
-  slotsMoving: '有槽处于打开或迁移状态。',
+  slotsMoving: '源或集群中有槽处于打开或迁移状态。如果没有正在进行的重新分片，请修复集群以关闭它们。',
+  shardsUnknown: (source) => `${source} 自称是集群节点，却没有列出集群的节点。`,
   primariesChanging: (source) => `${source} 的主节点正在变化。`,
   feedBroken: (source) => `${source} 有主节点失联、加入或被清空，或变更的键过多。将重新检查所有键。`,
   targetDisturbed: '集群有主节点被替换、加入或清空，或淘汰了键。',

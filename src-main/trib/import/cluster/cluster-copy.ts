@@ -22,7 +22,8 @@ import { FAILOVER_MS, whyOutdated } from './failover-wait.ts'
 import type { ImportSide } from './open-side.ts'
 import { SavedValues } from './saved-values.ts'
 import { SideNodes } from './side-nodes.ts'
-import { FEW_KEYS, SourceWatch } from './source-watch.ts'
+import { FEW_KEYS, SHRUNK, SourceWatch } from './source-watch.ts'
+import { AcceptedLosses } from './accepted-losses.ts'
 import { failureRefusal } from './failed-keys.ts'
 
 export const KEYS_AT_ONCE = 1000
@@ -40,6 +41,7 @@ export interface ImportSides {
 export class ClusterCopy {
   readonly mirror: Mirror
   readonly sourceWatch: SourceWatch
+  readonly accepted: AcceptedLosses
   /** Keys of the target that the source lacks, and that are no copies. */
   otherCount = 0
   /** Without it, every copy is saved before it is replaced or deleted. */
@@ -65,12 +67,14 @@ export class ClusterCopy {
     this.#isFirst = context.touched.length === 0
     this.#saved = new SavedValues(sides.target, context)
     this.#sourceNodes = new SideNodes(sides.source)
-    this.sourceWatch = new SourceWatch(sides.source, step, context)
+    const own = new OwnValues(valuesPathOf(step))
+    this.accepted = new AcceptedLosses(own, context.acceptsMissingKeys === true)
+    this.sourceWatch = new SourceWatch(sides.source, step, context, this.accepted)
     this.#pattern = new GlobPattern(bytesFromExact(step.pattern || '*'))
     this.#changeMeter.memoryGuard = context.meter.memoryGuard
     this.mirror = new Mirror({
       sides: [sides.source.cluster, sides.target.cluster],
-      own: new OwnValues(valuesPathOf(step)),
+      own,
       drafts: new DraftNames(step.draftId),
       replaces: step.replace || context.settings.replace,
       signal,
@@ -86,9 +90,12 @@ export class ClusterCopy {
   }
 
   get keyCount(): number {
-    return [...this.#foundCounts.values()].reduce(
-      (sum, count) => sum + count,
-      this.mirror.addedCount - this.mirror.failures.size,
+    return Math.max(
+      0,
+      [...this.#foundCounts.values()].reduce(
+        (sum, count) => sum + count,
+        this.mirror.addedCount - this.mirror.failures.size,
+      ),
     )
   }
 
@@ -223,7 +230,7 @@ export class ClusterCopy {
 
   /** A primary without a saved data set is empty after a restart. Then the target has the only copies. */
   async #refuseEmptied(shard: string | undefined, goneCount: number): Promise<void> {
-    if (goneCount < FEW_KEYS || this.#context.acceptsMissingKeys === true || (await this.isSourceWhole())) return
+    if (goneCount < FEW_KEYS || (await this.isSourceWhole())) return
     const { cluster } = this.#sides.source
     const primary = cluster.primaries.find((node) => node.shard === shard)
     // It may have lost its keys since the scan.
@@ -231,7 +238,7 @@ export class ClusterCopy {
     const leftCount = Math.min(this.#foundCounts.get(shard) ?? 0, wholeIn(replyBytes(size)) ?? 0)
     if (goneCount <= leftCount) return
     const name = primary === undefined ? this.#sides.source.name : formatAddress(primary)
-    throw new TribRefusal('KEYS_MISSING', [importMessages.shardShrank(name, leftCount, goneCount)])
+    this.accepted.refuse(SHRUNK, [importMessages.shardShrank(name, leftCount, goneCount)])
   }
 }
 

@@ -8,8 +8,9 @@ import { unlockSource } from '../live/source-unlock.ts'
 import type { SwitchOverCue } from '../live/switch-over-cue.ts'
 import { KEYS_AT_ONCE } from './cluster-copy.ts'
 import { type Compared, compareSides } from './compare-sides.ts'
+import { otherDatabasesOf } from './source-nodes.ts'
 import { Follower } from './follower.ts'
-import { followLibraries, type ImportEnd, type ImportRun, refuseGaps, refuseFailures } from './import-run.ts'
+import { followLibraries, type ImportEnd, type ImportRun } from './import-run.ts'
 import { ClusterLock } from './source-nodes.ts'
 import { isChanging, type Failures } from './failed-keys.ts'
 
@@ -64,7 +65,7 @@ class SwitchOver {
   }
 
   async attempt(): Promise<ImportEnd | Again> {
-    const { copy, context } = this.#run
+    const { step, sides, copy, context } = this.#run
     this.#follower.touched = this.#touched
     await copy.untilAtRest()
     if (!(await copy.dropExtra())) return { again: importMessages.slotsMoving }
@@ -75,9 +76,10 @@ class SwitchOver {
     for (let round = 0; round === 0 || (round < MAX_ROUNDS && this.#touched.size > KEYS_AT_ONCE); round++)
       if (!(await this.#recheck())) return SOMETHING_MISSED
     if (compared.gaps.length > 0 && !this.#isLast) return { again: compared.gaps[0]! }
-    refuseGaps(compared.gaps, context)
-    refuseFailures(new Map([...this.#failures].filter(([, why]) => !isChanging(why))), context)
+    copy.accepted.refuseGaps(compared.gaps)
+    copy.accepted.refuseFailures(new Map([...this.#failures].filter(([, why]) => !isChanging(why))))
     await followLibraries(this.#run)
+    for (const text of await otherDatabasesOf(sides.source, step.db)) context.onEvent({ kind: 'warning', text })
     return this.#endWrites(compared)
   }
 
@@ -117,20 +119,20 @@ class SwitchOver {
 
   /** Unless it ends as switched over, the source takes writes again. */
   async #endWrites({ equalCount, gaps }: Compared): Promise<ImportEnd | Again> {
-    const { step, sides, context, record } = this.#run
+    const { step, sides, context, copy, record } = this.#run
     const lock = new ClusterLock(context)
     try {
       const isLocked = step.pattern === '' && (await lock.set(sides.source, record))
       if (!isLocked) context.onEvent({ kind: 'note', text: importMessages.waitingForQuiet(sides.source.name) })
       if (!(await (isLocked ? this.#untilEqual() : this.#untilQuiet()))) return SOMETHING_MISSED
       const failures = new Map([...this.#stillDiffering(), ...this.#failures])
-      refuseFailures(failures, context)
+      copy.accepted.refuseFailures(failures)
       const doubts = [
         ...gaps,
         ...(await followLibraries(this.#run)),
         ...(await this.#follower.watch!.replicas.doubts()),
       ]
-      doubts.push(...(await this.#run.copy.sourceWatch.doubts()))
+      doubts.push(...(await copy.sourceWatch.doubts()))
       if (this.#follower.watch!.isBlind) doubts.push(importMessages.targetWithoutInfo)
       if (isLocked) doubts.push(...(await lock.doubts()))
       if (!(await this.#follower.catchUp(true))) return SOMETHING_MISSED

@@ -1,17 +1,15 @@
 import type { Message } from '../../../shared/message.ts'
 import { librariesIfListed, notIn } from '../../function-libraries.ts'
 import { importMessages } from '../../messages/import.ts'
-import { tribMessages } from '../../messages/trib.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { ImportClusterStep } from '../../plan/step.ts'
-import { TribRefusal } from '../../refusal.ts'
 import type { CopyRecord } from '../live/copy-record.ts'
 import type { LiveLibraries } from '../live/live-libraries.ts'
 import type { ClusterCopy, ImportSides } from './cluster-copy.ts'
 import { compareSides } from './compare-sides.ts'
 import { withPrimaries } from './source-nodes.ts'
 import { TargetWatch } from './target-watch.ts'
-import { failureRefusal, type Failures } from './failed-keys.ts'
+import type { Failures } from './failed-keys.ts'
 
 const MAX_ATTEMPTS = 3
 
@@ -44,7 +42,7 @@ export async function copyOnce(run: ImportRun): Promise<ImportEnd> {
     if (attempt < MAX_ATTEMPTS && (await isDisturbed())) continue
     const doubts = await followLibraries(run)
     const failures = new Map([...copy.mirror.losses, ...copy.mirror.failures])
-    refuseFailures(failures, context)
+    copy.accepted.refuseFailures(failures)
     const { equalCount, differing, unchecked, gaps } = await compareSides(step, sides, context)
     const why = [...gaps, ...((await isDisturbed()) ? [importMessages.targetDisturbed] : [])]
     const hasNews = [...differing.keys()].some((key) => !failures.has(key) && !unchecked.has(key))
@@ -56,8 +54,8 @@ export async function copyOnce(run: ImportRun): Promise<ImportEnd> {
       continue
     }
     if (hasNews) context.onEvent({ kind: 'warning', text: importMessages.stillWritten(sides.source.name) })
-    refuseFailures(differing, context)
-    refuseGaps(why, context)
+    copy.accepted.refuseFailures(differing)
+    copy.accepted.refuseGaps(why)
     return {
       equalCount,
       failures: new Map([...differing, ...failures]),
@@ -76,19 +74,4 @@ export async function followLibraries({ sides, libraries }: ImportRun): Promise<
   const present = await withPrimaries(sides.target, (nodes) => Promise.all(nodes.map(librariesIfListed)))
   const areThere = wanted.every((own) => own && present.every((there) => there && notIn(own, there).length === 0))
   return areThere ? [] : [importMessages.librariesDiffer]
-}
-
-/** @throws TribRefusal unless the user goes on without them */
-export function refuseFailures(failures: Failures, { acceptsMissingKeys }: StepContext): void {
-  if (failures.size > 0 && acceptsMissingKeys !== true) throw failureRefusal(failures)
-}
-
-/** @throws TribRefusal unless the user goes on without a whole comparison */
-export function refuseGaps(gaps: readonly Message[], { acceptsMissingKeys }: StepContext): void {
-  if (gaps.length === 0 || acceptsMissingKeys === true) return
-  throw new TribRefusal('KEYS_MISSING', [
-    importMessages.notCompared,
-    ...gaps.map((gap) => tribMessages.detail(gap)),
-    importMessages.fixOrAccept,
-  ])
 }

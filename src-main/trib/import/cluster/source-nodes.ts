@@ -1,6 +1,7 @@
 import { unlessLost } from '../../../client/connect-failure.ts'
 import { formatAddress } from '../../../shared/address.ts'
 import type { Message } from '../../../shared/message.ts'
+import { readDatabases } from '../../../topology/connections/databases.ts'
 import { importMessages } from '../../messages/import.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import { refuseThreadedWrites } from '../../preflight/threaded-writes.ts'
@@ -72,4 +73,14 @@ export class ClusterLock {
   close(): void {
     for (const node of this.#nodes) node.close()
   }
+}
+
+/** @returns warnings of keys outside the database that is imported */
+export async function otherDatabasesOf({ cluster, name }: ImportSide, importedDb: number): Promise<Message[]> {
+  const { filled, isCounted, count = Infinity } = await readDatabases(cluster)
+  const others = filled.map(({ db }) => db).filter((db) => db !== importedDb)
+  return [
+    ...(!isCounted && count > 1 ? [importMessages.databasesUnknown(name)] : []),
+    ...(others.length > 0 ? [importMessages.otherDatabases(others.join(', '))] : []),
+  ]
 }

@@ -7,23 +7,26 @@ import { verifyMessages } from '../../messages/verify.ts'
 import { countSelected } from '../../mover/slot-commands.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { ImportClusterStep } from '../../plan/step.ts'
-import { TribRefusal } from '../../refusal.ts'
 import type { TribNode } from '../../trib-node.ts'
+import type { AcceptedLosses } from './accepted-losses.ts'
 import type { ImportSide } from './open-side.ts'
 import { withPrimaries } from './source-nodes.ts'
 
 /** Clients may well have deleted most of so few. */
 export const FEW_KEYS = 10
+export const SHRUNK = 'the source has shrunk'
 
 /** Tells whether a source has lost keys before they were copied. No comparison shows that, since neither side has them. */
 export class SourceWatch {
   readonly #source: ImportSide
   readonly #step: ImportClusterStep
   readonly #context: StepContext
+  readonly #accepted: AcceptedLosses
   readonly #states: Promise<(SourceState | undefined)[]>
   #acceptedLoss: Message | undefined
 
-  constructor(source: ImportSide, step: ImportClusterStep, context: StepContext) {
+  constructor(source: ImportSide, step: ImportClusterStep, context: StepContext, accepted: AcceptedLosses) {
+    this.#accepted = accepted
     this.#source = source
     this.#step = step
     this.#context = context
@@ -41,8 +44,7 @@ export class SourceWatch {
       const leftCount = counts.reduce((sum, [slot, count]) => (rangesHave(slotRanges, slot) ? sum + count : sum), 0)
       if (keyCount - leftCount < FEW_KEYS || 2 * leftCount >= keyCount) continue
       const loss = importMessages.sourceHasShrunk(this.#source.name, rangesText(slotRanges), keyCount, leftCount)
-      if (this.#context.acceptsMissingKeys !== true)
-        throw new TribRefusal('KEYS_MISSING', [importMessages.shrunkRefusal(loss)])
+      this.#accepted.refuse(SHRUNK, [importMessages.shrunkRefusal(loss)])
       this.#acceptedLoss = loss
     }
   }

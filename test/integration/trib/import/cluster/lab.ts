@@ -5,8 +5,8 @@ import type { ServerKind } from '../../../../tools/support/redis-nodes.ts'
 import { until } from '../../../../tools/support/until.ts'
 import { TribCluster } from '../../trib-cluster.ts'
 
-export async function clusterOf(kind: ServerKind, primaries: number, replicas = 0, spare = 0) {
-  const cluster = await TribCluster.start(kind, { primaries, replicas, spare })
+export async function clusterOf(kind: ServerKind, primaries: number, replicas = 0, spare = 0, extra: string[] = []) {
+  const cluster = await TribCluster.start(kind, { primaries, replicas, spare, extra })
   const client = cluster.client()
   client.on('error', () => undefined)
   onTestFinished(() => (client.disconnect(), cluster.stop()))

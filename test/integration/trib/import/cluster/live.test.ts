@@ -274,6 +274,14 @@ describe.skipIf(isMissing)('a live import from a cluster', { timeout: 240_000 },
     expect(await source.redis.set('still', 1)).toBe('OK')
   })
 
+  it('names a database that has got keys since the plan', async () => {
+    const source = await clusterOf('valkey-9', 3, 0, 0, ['--cluster-databases', '4'])
+    const run = live(source, await clusterOf('redis-8.8', 3))
+    await run.followed()
+    await source.nodes[0].call('eval', "redis.call('select', 3); redis.call('set', KEYS[1], 1)", 1, '{b}job')
+    expect([await run.switchOver(), run.running.output()]).toEqual([0, expect.stringContaining('database 3 are not')])
+  })
+
   it('with a pattern, waits until its keys are no longer written, and locks nothing', async () => {
     const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3)])
     for (let at = 0; at < 50; at++) await source.redis.incr(`count:${at}`)

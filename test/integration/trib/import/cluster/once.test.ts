@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { slotscope } from '../../../../tools/support/program.ts'
 import { startNodes } from '../../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../../tools/support/server-kinds.ts'
 import { until } from '../../../../tools/support/until.ts'
@@ -78,6 +79,34 @@ describe.skipIf(isMissing)('a single copy of a cluster', { timeout: 120_000 }, (
     for (const name of await leaveEmptyHashes(target)) await source.redis.hset(name, 'new', 1)
     expectVerified(await importing(source, target, '--copy'))
     expect(await contentOf(target, true)).toEqual(await contentOf(source, true))
+  })
+
+  it('restores a key whose name such a hash has', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3)])
+    const folder = join(source.journalFolder, 'backup')
+    for (let at = 0; at < 900; at++) await source.redis.hset(`session:${at}`, 'new', 1)
+    await source.trib('backup', source.address(0), folder)
+    await leaveEmptyHashes(target)
+    const { code, stdout, stderr } = await target.trib('restore', '--yes', target.address(0), folder)
+    expect([code, await contentOf(target, true)], stdout + stderr).toEqual([0, await contentOf(source, true)])
+  })
+
+  it('accepts only the failures that it has stopped for', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('valkey-9', 3)])
+    await source.nodes[0].call('arset', '{b}array', 0, 'x')
+    expect((await importing(source, target, '--copy')).code).toBe(1)
+    const accept = async () => target.trib('resume', await unfinishedOf(target), '--accept-missing-keys', '--yes')
+    await Promise.all([source.redis.set('late', 'source'), target.redis.set('late', 'target')])
+    expect(await accept()).toMatchObject({ code: 1, stderr: expect.stringMatching(/1 key is not.*\n.*late/) })
+    expect((await accept()).code).toBe(0)
+  })
+
+  it('has no equal counts while slots have no primary', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3)])
+    await Promise.all(source.nodes.slice(0, 2).map((node) => node.call('cluster', 'forget', source.ids[2])))
+    await source.nodes[2].crash()
+    const { code, stdout, stderr } = await slotscope(['compare', '--counts', source.address(0), target.address(0)])
+    expect([code, stdout + stderr]).toEqual([1, expect.stringContaining('No primary serves')])
   })
 
   it('says if it cannot ask the target what it can load', async () => {

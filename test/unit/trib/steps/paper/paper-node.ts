@@ -201,6 +201,7 @@ export class PaperNode {
         'LUA',
         ...(text === 'WITHCODE' ? ['library_code', code] : []),
       ])
+    if (verb === 'DUMP' || verb === 'RESTORE') return new Error(`ERR unknown subcommand '${verb}'`)
     this.heard.push(`FUNCTION ${verb} ${text}`)
     if (verb === 'DELETE') return libraries.delete(text) ? 'OK' : new Error('ERR Library not found')
     const name = /name=(\w+)/.exec(text)![1]!
