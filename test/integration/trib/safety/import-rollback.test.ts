@@ -97,9 +97,9 @@ describe.skipIf(isKindMissing('redis-7.4', 'the rollback of an import'))("the cl
     const running = new ImportProcess([...from, '--replace', '--yes'], cluster.journalFolder)
     await running.says('Migrating')
     await running.end('SIGINT')
-    await owner.call('acl', 'setuser', 'default', '-restore')
-    expect((await cluster.trib('rollback', running.operation!, '--yes')).stderr).toContain('replied to RESTORE')
-    await owner.call('acl', 'setuser', 'default', '+restore')
+    await owner.call('acl', 'setuser', 'default', '-restore', '-set')
+    expect((await cluster.trib('rollback', running.operation!, '--yes')).stderr).toContain('NOPERM')
+    await owner.call('acl', 'setuser', 'default', '+restore', '+set')
     // As if the first attempt had come this far.
     await fill(owner, NAMES, 'cluster', 'nx')
     expectSuccess(await cluster.trib('rollback', running.operation!, '--yes'))
