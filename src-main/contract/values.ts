@@ -8,6 +8,7 @@ import type {
   StreamGroups,
   ValuePiece,
 } from '../keys/values/value-data.ts'
+import type { TypedForm } from '../keys/formats/format-data.ts'
 import { id, key, keyspace, scanSpeed } from './fields.ts'
 
 /* Reading and editing the value of one key. */
@@ -31,13 +32,27 @@ const place = v.variant('type', [
   v.object({ type: v.literal('stream'), id: entryId, fieldIndex: count }),
 ])
 
-const value = v.object({
-  text: v.pipe(v.string(), v.maxLength(1_000_000, 'a typed value has at most 1,000,000 characters')),
+const form = {
   as: v.picklist(['text', 'json', 'exact']),
   hasBom: v.optional(v.boolean()),
   isCrlf: v.optional(v.boolean()),
   oneLine: v.optional(v.picklist(['compact', 'spaced'])),
+  isGzip: v.optional(v.boolean()),
+}
+const value = v.object({
+  text: v.pipe(v.string(), v.maxLength(1_000_000, 'a typed value has at most 1,000,000 characters')),
+  ...form,
 })
+const transfer = v.object({ transferId: id, sizeBytes: count })
+
+/** Bytes that wait in the services. */
+export type Transfer = v.InferOutput<typeof transfer>
+
+/** A text for the editor, in UTF-8, which `values.receive` fetches. */
+export interface EditorText {
+  readonly form: TypedForm
+  readonly transfer: Transfer
+}
 
 const member = v.variant('type', [
   v.object({ type: v.picklist(['string', 'set']), value }),
@@ -90,9 +105,19 @@ export const valueSchemas = {
   'values.group': v.object({ ...ofKey, group: name, cursor }),
   /** After a refusal, nothing has changed. */
   'values.edit': v.object({ ...ofKey, edit }),
+  /** All of a value for the editor, in the format in which it is shown. */
+  'values.beginEdit': v.object({ ...ofKey, place, as: form.as, isGzip: v.boolean() }),
+  /** The same for the bytes of a file, which `values.send` has brought. */
+  'values.readFile': v.object({ transfer, isGzip: v.boolean() }),
+  /** The next piece of an editor's text, in Base64. */
+  'values.receive': v.object({ transferId: id, startByte: count }),
+  /** The next piece of a text or a file. The first has no id yet. */
+  'values.send': v.object({ transferId: v.optional(id), base64: v.pipe(v.string(), v.maxLength(1_000_000)) }),
+  /** The edit `change`, with a text that `values.send` has brought. */
+  'values.save': v.object({ ...ofKey, place, version: short, form: v.object(form), transfer }),
 } as const
 
-export const valueTimeLimitsS = { 'values.edit': 90 } as const
+export const valueTimeLimitsS = { 'values.edit': 90, 'values.save': 90 } as const
 
 export interface ValueAnswers {
   'values.head': KeyHead
@@ -103,6 +128,11 @@ export interface ValueAnswers {
   'values.groups': StreamGroups
   'values.group': GroupDetail
   'values.edit': EditOutcome
+  'values.beginEdit': (EditorText & { readonly version: string }) | null
+  'values.readFile': EditorText
+  'values.receive': string
+  'values.send': string
+  'values.save': EditOutcome
 }
 
 export type ValueEvents = Record<never, never>

@@ -7,7 +7,9 @@ import { readCommandCosts } from '../metrics/tables/command-costs.ts'
 import { readBigCommands, readSlowLog } from '../metrics/tables/command-logs.ts'
 import { csvPortion } from '../metrics/tables/csv-portion.ts'
 import { differencesIn } from '../metrics/tables/differences.ts'
+import { readInfoLines } from '../metrics/tables/info-lines.ts'
 import { readLatencyEvents } from '../metrics/tables/latency-events.ts'
+import { killClient, resetSlowLog } from '../metrics/tables/node-actions.ts'
 import { readSetup } from '../metrics/tables/node-setup.ts'
 import { survey } from '../metrics/tables/survey.ts'
 import type { CallTable } from './call-table.ts'
@@ -40,6 +42,15 @@ export function metricCalls({ connections, log }: ServiceContext): CallTable<key
     'figures.latency': ({ connectionId }) => survey(connections.get(connectionId).reach, readLatencyEvents),
     'figures.clients': ({ connectionId, filter }) =>
       survey(connections.get(connectionId).reach, (asker) => readClients(asker, bytesFromExact(filter))),
+    'figures.info': ({ connectionId, filter }) =>
+      survey(connections.get(connectionId).reach, (asker) => readInfoLines(asker, bytesFromExact(filter))),
+    'figures.resetSlowLog': ({ connectionId, node }) => survey(connections.get(connectionId).reach, resetSlowLog, node),
+    'figures.killClient': ({ connectionId, node, clientId, clientAddress }) =>
+      survey(
+        connections.get(connectionId).reach,
+        (asker) => killClient(asker, clientId, bytesFromExact(clientAddress)),
+        node,
+      ),
     'figures.commands': ({ connectionId }) => survey(connections.get(connectionId).reach, readCommandCosts),
     'figures.bigCommands': ({ connectionId }) => survey(connections.get(connectionId).reach, readBigCommands),
     'figures.differences': async ({ connectionId }) =>

@@ -1,17 +1,19 @@
 import { Refusal } from '../contract/errors.ts'
-import type { ValueAnswers } from '../contract/values.ts'
+import type { Edit, EditorText, EditOutcome, ValueAnswers } from '../contract/values.ts'
 import { ConnectFailure } from '../client/connect-failure.ts'
 import { bytesFromExact } from '../shared/quoting/exact-text.ts'
 import type { Keyspace } from '../topology/connections/connections-data.ts'
+import type { EditedAs } from '../keys/formats/editable.ts'
 import { Formatter } from '../keys/formats/formatter.ts'
 import { readHead } from '../keys/values/key-head.ts'
 import { KeyLine, ValueRefusal } from '../keys/values/key-line.ts'
 import { applyLastingEdit } from '../keys/values/lasting-edit.ts'
 import { readMembers } from '../keys/values/member-pages.ts'
-import { openValue, readPiece } from '../keys/values/open-value.ts'
+import { openValue, readPiece, readWhole } from '../keys/values/open-value.ts'
 import { readGroup, readGroups } from '../keys/values/stream-groups.ts'
 import type { CallTable } from './call-table.ts'
 import type { ServiceContext } from './service-context.ts'
+import { Transfers } from './transfers.ts'
 
 interface KeyAddress {
   readonly connectionId: string
@@ -21,6 +23,7 @@ interface KeyAddress {
 
 export function valueCalls({ connections }: ServiceContext): CallTable<keyof ValueAnswers> {
   const formatter = new Formatter()
+  const transfers = new Transfers()
 
   async function withKey<T>(
     { connectionId, keyspace, key }: KeyAddress,
@@ -36,6 +39,19 @@ export function valueCalls({ connections }: ServiceContext): CallTable<keyof Val
     }
   }
 
+  function edit(address: KeyAddress, wanted: Edit): Promise<EditOutcome> {
+    connections.reachForChange(address.connectionId, address.keyspace)
+    return withKey(address, (line) => applyLastingEdit(line, wanted))
+  }
+
+  async function editorText(bytes: Buffer, as: EditedAs, isGzip: boolean): Promise<EditorText> {
+    const editable = await formatter.forEditing(bytes, as, isGzip)
+    if ('refusal' in editable) throw new Refusal('REFUSED', editable.refusal)
+    const { text, ...form } = editable
+    const encoded = Buffer.from(text)
+    return { form, transfer: { transferId: transfers.offer(encoded), sizeBytes: encoded.length } }
+  }
+
   return {
     'values.head': (arg) => withKey(arg, readHead),
     'values.members': (arg) => withKey(arg, (line) => readMembers(line, arg)),
@@ -44,10 +60,24 @@ export function valueCalls({ connections }: ServiceContext): CallTable<keyof Val
     'values.piece': (arg) => withKey(arg, (line) => readPiece(line, arg.place, arg.startByte)),
     'values.groups': (arg) => withKey(arg, readGroups),
     'values.group': (arg) => withKey(arg, (line) => readGroup(line, arg.group, arg.cursor)),
-    'values.edit': (arg) => {
-      const { connectionId, keyspace }: KeyAddress = arg
-      connections.reachForChange(connectionId, keyspace)
-      return withKey(arg, (line) => applyLastingEdit(line, arg.edit))
+    'values.edit': (arg) => edit(arg, arg.edit),
+    'values.beginEdit': async (arg) => {
+      const found = await withKey(arg, (line) => readWhole(line, arg.place))
+      return found === undefined
+        ? null
+        : { ...(await editorText(found.bytes, arg.as, arg.isGzip)), version: found.version }
+    },
+    'values.readFile': async ({ transfer, isGzip }) => {
+      const bytes = transfers.take(transfer.transferId, transfer.sizeBytes)
+      // A value in gzip stays so, and a file that is compressed already is not compressed twice.
+      const read = await editorText(bytes, 'any', isGzip && bytes[0] === 0x1f && bytes[1] === 0x8b)
+      return { ...read, form: { ...read.form, isGzip } }
+    },
+    'values.receive': ({ transferId, startByte }) => transfers.pieceOf(transferId, startByte).toString('base64'),
+    'values.send': ({ transferId, base64 }) => transfers.append(Buffer.from(base64, 'base64'), transferId),
+    'values.save': ({ place, version, form, transfer, ...address }) => {
+      const text = transfers.take(transfer.transferId, transfer.sizeBytes).toString()
+      return edit(address, { kind: 'change', place, version, value: { ...form, text } })
     },
   }
 }

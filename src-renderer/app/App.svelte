@@ -61,6 +61,15 @@
     if (app.info?.shell === 'web' && app.evidence.hasPastedText) event.preventDefault()
   }
 
+  // Only a change of the view counts: a connection may be selected for a moment before its own view is back.
+  $effect(() => {
+    const { view } = layout
+    const connection = untrack(() => app.connections.selected)
+    if (connection !== undefined) app.viewMemory.note(connection, view)
+  })
+
+  $effect(() => app.metrics.sampleOpenConnections())
+
   const back = new BackButton(untrack(() => app.layout))
   $effect(() => {
     if (app.loaded) back.note(layout.view)
@@ -146,11 +155,12 @@
 {:else if layout.dialog === 'palette'}
   <CommandPalette onclose={() => (layout.dialog = undefined)} />
 {:else if layout.dialog === 'confirm' && layout.confirmation !== undefined}
-  {@const { title, lead, action, isHarmless, run } = layout.confirmation}
+  {@const { title, lead, action, isHarmless, connection, run } = layout.confirmation}
   <ConfirmDialog
     {title}
     {lead}
     {action}
+    {connection}
     grave={isHarmless !== true}
     testId="confirm"
     onclose={() => (layout.dialog = undefined)}

@@ -1,9 +1,9 @@
 <script lang="ts">
   import Icon from '../ui/Icon.svelte'
-  import type { IconName } from '../ui/icons.ts'
-  import TabList from '../ui/TabList.svelte'
   import { getApp } from './app-state.svelte.ts'
-  import type { View } from './layout.svelte.ts'
+  import Navigation from './Navigation.svelte'
+  import HealthView from '../features/doctor/HealthView.svelte'
+  import LessonsView from '../features/learn/LessonsView.svelte'
   import Inspector from '../features/topology/inspector/Inspector.svelte'
   import ChangeStrip from '../features/change/ChangeStrip.svelte'
   import DeployView from '../features/deploy/DeployView.svelte'
@@ -23,16 +23,6 @@
   const app = getApp()
   const layout = app.layout
   const text = $derived(app.messages.top)
-  const tabs = $derived<readonly { id: View; label: string; icon: IconName }[]>([
-    { id: 'topology', label: app.messages.tabs.topology, icon: 'topology' },
-    { id: 'lookup', label: app.messages.tabs.lookup, icon: 'key' },
-    { id: 'slots', label: app.messages.tabs.slots, icon: 'slots' },
-    { id: 'proxy', label: app.messages.tabs.proxy, icon: 'exchange' },
-    { id: 'deploy', label: app.messages.tabs.deploy, icon: 'box' },
-    { id: 'drills', label: app.messages.tabs.drills, icon: 'alert' },
-    { id: 'keys', label: app.messages.tabs.keys, icon: 'list' },
-    { id: 'figures', label: app.messages.tabs.figures, icon: 'chart' },
-  ])
   // A set of nodes has its menu, and the graph must not move while the user adds to it.
   const isDetailed = $derived(app.selection.current.kind !== 'none' && app.selection.current.kind !== 'ports')
   // In a narrow window the inspector is inside the view, so that the panel below keeps the full width.
@@ -43,10 +33,6 @@
       app.connections.selected !== undefined,
   )
   const inspectorShown = $derived(layout.narrow ? inspectorWithin : layout.inspectorShown)
-  const isMarked = $derived.by(() => {
-    const { environment = 'none', via } = app.connections.selected ?? {}
-    return environment !== 'none' || via?.tls === true || via?.tunnel !== undefined || Boolean(via?.mappedCount)
-  })
 
   function toggleInspector() {
     if (!layout.narrow) return layout.showInspector(!layout.inspectorShown)
@@ -56,16 +42,10 @@
   }
 </script>
 
-<header class:marked={isMarked}>
-  <TabList
-    label={app.messages.tabs.label}
-    {tabs}
-    selected={layout.showsTab ? layout.view : undefined}
-    panel="view-panel"
-    onselect={(view) => (layout.view = view)}
-  />
+<header>
+  <Navigation />
   <!-- Home is of all connections, but a terminal below it is of one. -->
-  {#if layout.showsTab || layout.dockShown}<ConnectionMarks />{/if}
+  {#if layout.showsConnection || layout.dockShown}<ConnectionMarks />{/if}
   {#if app.inUse}
     <div class="tools">
       <button
@@ -98,7 +78,7 @@
   <div
     class="view"
     id="view-panel"
-    role={layout.showsTab ? 'tabpanel' : 'region'}
+    role={layout.view === 'home' ? 'region' : 'tabpanel'}
     aria-label={app.messages.tabs[layout.view]}
   >
     {#if layout.view === 'home'}
@@ -111,6 +91,8 @@
       <DeployView />
     {:else if layout.view === 'drills'}
       <DrillsView />
+    {:else if layout.view === 'lessons'}
+      <LessonsView />
     {:else if app.loaded && app.connections.selected === undefined}
       <StartView />
     {:else if layout.view === 'proxy' && app.connections.selected !== undefined}
@@ -119,6 +101,8 @@
       <KeysView connection={app.connections.selected} />
     {:else if layout.view === 'figures' && app.connections.selected !== undefined}
       <MetricsView connection={app.connections.selected} />
+    {:else if layout.view === 'health' && app.connections.selected !== undefined}
+      <HealthView connection={app.connections.selected} />
     {:else if layout.view === 'slots'}
       <SlotsView />
     {:else}
@@ -147,63 +131,6 @@
     display: flex;
     align-items: center;
     gap: 2px;
-  }
-
-  /* As it gets narrower the tabs lose room, then their icons, and at last all but the chosen one are icons alone. The marks and the tools stay in sight. */
-  header :global([role='tablist']) {
-    min-width: 0;
-    margin-bottom: -1px;
-    padding-bottom: 1px;
-    overflow-x: auto;
-    scrollbar-width: none;
-  }
-
-  header :global([role='tab']) {
-    justify-content: center;
-    min-width: 26px;
-    padding: 0 var(--tab-padding, var(--space-3));
-    flex: none;
-  }
-
-  header :global([role='tab']::after) {
-    inset-inline: var(--tab-padding, var(--space-3));
-  }
-
-  @container top (width < 1160px) {
-    header.marked :global([role='tab'] svg) {
-      display: none;
-    }
-  }
-
-  @container top (width < 980px) {
-    header :global([role='tab']) {
-      --tab-padding: 8px;
-    }
-  }
-
-  @container top (width < 860px) {
-    header :global([role='tab'] svg) {
-      display: none;
-    }
-  }
-
-  @container top (width < 760px) {
-    header :global([role='tab']) {
-      --tab-padding: 5px;
-    }
-  }
-
-  @container top (width < 630px) {
-    header :global([role='tablist'] [role='tab'][aria-selected='false'] svg) {
-      display: block;
-    }
-
-    header :global([role='tab'][aria-selected='false'] span) {
-      position: absolute;
-      width: 1px;
-      overflow: hidden;
-      clip-path: inset(50%);
-    }
   }
 
   .row {

@@ -58,10 +58,12 @@ import { TraceView } from '../features/trace/trace-view.svelte.ts'
 import { Traces } from '../features/trace/traces.svelte.ts'
 import { Trials } from '../features/learn/trials.svelte.ts'
 import { Values } from '../features/keys/values/values.svelte.ts'
+import { CONNECTION_VIEWS } from './places.ts'
+import { ViewMemory } from './view-memory.ts'
 import { keepVisit, recallVisit, Screens, withNewIds } from './visit.ts'
 import { currentVisit, returnTo } from './window-visit.ts'
 
-/** What the connect dialog can mend when a saved connection does not open: a password may be gone with the keychain. */
+/** What the connect dialog can fix when a saved connection does not open: a password may be gone with the keychain. */
 const FIXED_IN_DIALOG: ReadonlySet<ErrorCode> = new Set([
   'NO_AUTH',
   'WRONG_PASSWORD',
@@ -80,6 +82,7 @@ export class App {
   readonly language: Language
   readonly theme: Theme
   readonly layout = new Layout()
+  readonly viewMemory = new ViewMemory()
   readonly notices: Notices
   readonly selection = new Selection()
   readonly nodeSearch = new NodeSearch()
@@ -374,17 +377,29 @@ export class App {
     if (this.connections.selectedId !== undefined) await this.#select(this.connections.selectedId)
   }
 
-  /** Goes to a connection that the user has asked for. A view without a tab gives way. */
+  /** Goes to a connection that the user has asked for. Home and pasted output give way. */
   showConnection(connectionId: string): Promise<void> {
-    if (!this.layout.showsTab) this.layout.view = 'topology'
+    if (!this.layout.showsConnection) this.layout.view = 'topology'
+    this.#returnToViewOf(connectionId)
     return this.#select(connectionId)
   }
 
   /** The same for one that is not listed yet. A view that the user chooses while the list loads stays. */
   async showOpened(connectionId: string): Promise<void> {
-    if (!this.layout.showsTab) this.layout.view = 'topology'
+    if (!this.layout.showsConnection) this.layout.view = 'topology'
+    const { view } = this.layout
     await this.connections.refresh()
+    if (this.layout.view === view) this.#returnToViewOf(connectionId)
     await this.#select(connectionId)
+  }
+
+  /** A tool stays open for the next connection, and so do the lessons unless it is in production. */
+  #returnToViewOf(connectionId: string): void {
+    const connection = this.connections.list.find((each) => each.connectionId === connectionId)
+    const view = connection && this.viewMemory.of(connection)
+    if (this.layout.view === 'lessons' && connection?.environment === 'production')
+      this.layout.view = view ?? 'topology'
+    else if (view !== undefined && CONNECTION_VIEWS.some((each) => each === this.layout.view)) this.layout.view = view
   }
 
   /** Selects a connection, loads its topology and traces, and shows a terminal for it. */
@@ -394,6 +409,7 @@ export class App {
     this.connections.select(connectionId)
     const connection = this.connections.selected
     if (connection === undefined) return
+    this.viewMemory.note(connection, this.layout.view)
     // Which primary a terminal follows is known only with the topology.
     if (connection.kind === 'sentinel') await this.topologies.load(connectionId)
     const { isSpread } = this.layout

@@ -1,4 +1,5 @@
-import { VIEWS, type Layout } from './layout.svelte.ts'
+import type { Layout } from './layout.svelte.ts'
+import { VIEWS } from './places.ts'
 
 /**
  * Makes the browser's Back button return to the previous view. The first history entry is only a guard: going back to it stays on

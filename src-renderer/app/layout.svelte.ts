@@ -1,12 +1,11 @@
 import { createContext } from 'svelte'
 import type { Result } from '../../src-main/contract/errors.ts'
+import type { ConnectionInfo } from '../../src-main/contract/model.ts'
 import type { AskedFault } from '../features/actions/action.ts'
 import type { Question } from './palette/palette-command.ts'
+import { type Place, PLACE_VIEWS, placeOf, type View } from './places.ts'
 import { recall, recallNumber, remember } from './remembered.ts'
 
-export const TAB_VIEWS = ['topology', 'lookup', 'slots', 'proxy', 'deploy', 'drills', 'keys', 'figures'] as const
-export const VIEWS = [...TAB_VIEWS, 'home', 'evidence'] as const
-export type View = (typeof VIEWS)[number]
 export const DOCK_TABS = ['terminal', 'trace', 'changes'] as const
 export type DockTab = (typeof DOCK_TABS)[number]
 export const TOPOLOGY_MODES = ['graph', 'table', 'views', 'history'] as const
@@ -44,12 +43,15 @@ export interface Confirmation {
   readonly action: string
   /** Nothing is lost by it, so the button doesn't warn. */
   readonly isHarmless?: boolean
+  /** What it changes. In production its name has to be typed. */
+  readonly connection?: Pick<ConnectionInfo, 'name' | 'environment'>
   run(): void
 }
 
 /** The sizes of the panes and what each of them shows. Sizes and some choices are remembered. */
 export class Layout {
-  view = $state<View>('topology')
+  #view = $state<View>('topology')
+  readonly #lastViews: Partial<Record<Place, View>> = {}
   dockTab = $state<DockTab>('terminal')
   topologyMode = $state<TopologyMode>(recall('topologyMode', TOPOLOGY_MODES) ?? 'graph')
   timeLineShown = $state(recall('timeLine', ['yes', 'no'] as const) !== 'no')
@@ -77,9 +79,24 @@ export class Layout {
   /** Files with saved connections, whose preview the exchange dialog shows as it opens. */
   toImport = $state.raw<readonly (string | Blob)[]>([])
 
-  /** The views without a tab are not about the selected connection. */
-  get showsTab(): boolean {
-    return TAB_VIEWS.some((view) => view === this.view)
+  get view(): View {
+    return this.#view
+  }
+
+  set view(view: View) {
+    const place = placeOf(view)
+    if (place !== undefined) this.#lastViews[place] = view
+    this.#view = view
+  }
+
+  /** Home and pasted output are not about the selected connection. */
+  get showsConnection(): boolean {
+    return this.view !== 'home' && this.view !== 'evidence'
+  }
+
+  /** Goes to the view that was last shown there. */
+  showPlace(place: Place): void {
+    this.view = this.#lastViews[place] ?? PLACE_VIEWS[place][0]
   }
 
   get narrow(): boolean {

@@ -2,7 +2,8 @@ import type { Connections } from '../features/connect/connections.svelte.ts'
 import type { TerminalInsights } from '../features/terminal/terminal-insights.svelte.ts'
 import type { Terminals } from '../features/terminal/terminals.svelte.ts'
 import type { LastUse } from './last-use.svelte.ts'
-import { DOCK_TABS, type Layout, VIEWS } from './layout.svelte.ts'
+import { DOCK_TABS, type Layout } from './layout.svelte.ts'
+import { VIEWS } from './places.ts'
 import type { Screens, Visit } from './visit.ts'
 
 /** The parts of the window that a visit describes. */

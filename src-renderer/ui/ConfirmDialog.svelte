@@ -1,6 +1,8 @@
 <script lang="ts">
+  import type { ConnectionInfo } from '../../src-main/contract/model.ts'
   import { getLanguage } from '../i18n/language.svelte.ts'
   import Dialog from './Dialog.svelte'
+  import TypedName from './TypedName.svelte'
 
   interface Props {
     title: string
@@ -9,12 +11,15 @@
     action: string
     /** Whether the action cannot be undone. */
     grave?: boolean
+    /** In production its name has to be typed. */
+    connection?: Pick<ConnectionInfo, 'name' | 'environment'> | undefined
     testId: string
     onclose: () => void
     onconfirm: () => void
   }
-  const { title, lead, action, grave = false, testId, onclose, onconfirm }: Props = $props()
+  const { title, lead, action, grave = false, connection, testId, onclose, onconfirm }: Props = $props()
   const i18n = getLanguage()
+  let isNamed = $state(false)
 
   function confirm() {
     onclose()
@@ -23,9 +28,21 @@
 </script>
 
 <Dialog {title} {lead} {testId} {onclose}>
+  {#if connection !== undefined}<TypedName
+      {connection}
+      testId="{testId}-name"
+      onjudged={(isRight) => (isNamed = isRight)}
+    />{/if}
   <footer class="button-row">
     <button type="button" class="button" onclick={onclose}>{i18n.messages.app.cancel}</button>
-    <button type="button" class="button primary" class:danger={grave} data-testid="{testId}-confirm" onclick={confirm}>
+    <button
+      type="button"
+      class="button primary"
+      class:danger={grave}
+      data-testid="{testId}-confirm"
+      disabled={connection !== undefined && !isNamed}
+      onclick={confirm}
+    >
       {action}
     </button>
   </footer>

@@ -18,8 +18,14 @@
 
   /** Uses the browser's own modal dialog, which traps the focus, restores it afterwards, and closes on Escape. */
   function openModal(dialog: HTMLDialogElement) {
+    const opener = document.activeElement
     dialog.showModal()
-    return () => dialog.close()
+    return () => {
+      dialog.close()
+      // The browser does not restore it for a dialog that has left the page.
+      if (opener instanceof HTMLElement && document.activeElement === document.body)
+        opener.focus({ preventScroll: true })
+    }
   }
 
   /** The browser tells it late: another dialog may have taken the place of one that was removed. */

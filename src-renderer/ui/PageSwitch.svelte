@@ -41,10 +41,16 @@
   nav {
     display: flex;
     flex: none;
-    justify-content: center;
+    justify-content: safe center;
     padding: var(--space-2) var(--space-4);
     border-bottom: 1px solid var(--line);
     overflow-x: auto;
+  }
+
+  @media (width < 1100px) {
+    nav :global(.segmented button) {
+      padding-inline: 6px;
+    }
   }
 
   .with-start {

@@ -10,6 +10,7 @@ import { seriousFindings } from './accessible.ts'
 import { differenceFromKept, hasPicturesFont, IS_RENEWING, PICTURES_FONT } from './kept-pictures.ts'
 import { until } from './waiting.ts'
 import { openSlot, showDock, startSandbox, type, Workbench } from './workbench.ts'
+import { showView } from '../tools/support/views.ts'
 
 const LARGE: Look = { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' }
 /** In these two, a picture of each view is kept. */
@@ -60,11 +61,11 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
       const { page, picture, done } = await visit(locale, SMALL_LIGHT)
       await page.getByTestId('start-view').waitFor()
       await picture('start')
-      await page.getByTestId('tab-lookup').click()
+      await showView(page, 'lookup')
       await picture('lab-empty')
       await page.getByTestId('lab-page-redirects').click()
       await picture('lab-redirects-empty', '#view-panel')
-      await page.getByTestId('tab-slots').click()
+      await showView(page, 'slots')
       await picture('slots-empty')
       await page.keyboard.press('Control+k')
       await page.getByTestId('palette').waitFor()
@@ -164,7 +165,7 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
       await page.getByTestId('answers').waitFor()
       await picture('terminal')
       await page.getByTestId('answers-close').click()
-      await page.keyboard.press('Control+3')
+      await page.keyboard.press('Control+6')
       await page.getByTestId('slot-panel').waitFor()
       await page.waitForTimeout(1500) // Keys are counted a moment after the map is in sight.
       await picture('slots')
@@ -200,9 +201,9 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
       await picture('alone')
       await page.getByTestId('topology-views').click()
       await picture('alone-views')
-      await page.getByTestId('tab-slots').click()
+      await showView(page, 'slots')
       await picture('alone-slots')
-      await page.getByTestId('tab-lookup').click()
+      await showView(page, 'lookup')
       await picture('alone-lab')
       await done()
     },
@@ -251,7 +252,7 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
 })
 
 async function lab(page: Page, picture: Picture): Promise<void> {
-  await page.keyboard.press('Control+2')
+  await page.keyboard.press('Control+4')
   await page.getByTestId('lab-page-keys').click()
   await page.getByTestId('lookup-input').fill('key:test:1\n{user1000}.following')
   await page.getByTestId('lookup-slot').nth(1).waitFor()

@@ -1,4 +1,4 @@
-import { gunzipSync } from 'node:zlib'
+import { type Gunzip, gunzipSync } from 'node:zlib'
 import { Decompress } from 'fzstd'
 import { AppError } from '../../shared/error.ts'
 import { valueMessages } from '../messages/value.ts'
@@ -9,11 +9,20 @@ const ZSTD_MAGIC = 0xfd2fb528
 const SKIPPABLE_MAGIC = 0x184d2a5
 const RLE_BLOCK = 1
 
+interface Gunzipped {
+  readonly buffer: Buffer
+  readonly engine: Gunzip
+}
+
 /** @throws Error if the data is damaged, or gives too much */
 export function decompress(bytes: Buffer, compression: Compression): Buffer {
   if (compression === 'zstd') return unzstd(bytes)
   try {
-    return gunzipSync(bytes, { maxOutputLength: DECODED_BYTES })
+    const { buffer, engine } = gunzipSync(bytes, { maxOutputLength: DECODED_BYTES, info: true }) as unknown as Gunzipped
+    // zlib passes over whatever follows a zero byte, which would be hidden, and lost by an edit.
+    if (bytes.subarray(engine.bytesWritten).some((byte) => byte !== 0))
+      throw new Error('more data follows the gzip stream')
+    return buffer
   } catch (error) {
     throw (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE' ? new AppError(TOO_LARGE) : error
   }

@@ -13,6 +13,7 @@ export interface TextStyle {
   readonly isCrlf?: boolean | undefined
   /** JSON that is stored in one line is edited with indents. `spaced` has a blank after each comma and colon, as Python writes it. */
   readonly oneLine?: 'compact' | 'spaced' | undefined
+  readonly isGzip?: boolean | undefined
 }
 
 /** A value as it stands in a text field. */
@@ -20,6 +21,9 @@ export interface TypedValue extends TextStyle {
   readonly text: string
   readonly as: 'text' | 'json' | 'exact'
 }
+
+/** How a text becomes a value. */
+export type TypedForm = Omit<TypedValue, 'text'>
 
 /** One part of a value, in one format. */
 export interface Shown {

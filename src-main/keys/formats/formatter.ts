@@ -3,8 +3,9 @@ import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { type CodedMessage, isCoded, type Message } from '../../shared/message.ts'
 import { valueMessages } from '../messages/value.ts'
+import type { EditedAs } from './editable.ts'
 import type { FormatChoice, PlainFormat, Shown } from './format-data.ts'
-import type { FormatOrder } from './format-thread.ts'
+import type { Editable, FormatOrder } from './format-thread.ts'
 import { WHOLE_BYTES } from './limits.ts'
 import { plainFormatOf, plainView, type Stretch } from './plain-view.ts'
 import { compressionOf, serialisationOf } from './signatures.ts'
@@ -43,11 +44,14 @@ export class Formatter {
     const isExpected = choice !== 'auto' || compressionOf(bytes) !== undefined || guess?.isSure === true
     if (!isWhole) return plainly(isExpected ? valueMessages.tooLargeToDecode(WHOLE_BYTES / 1024 / 1024) : undefined)
     if (!isExpected && guess === undefined) return plainly()
-    const turn = this.#queue.then(() => this.#ask({ bytes, choice, part }))
-    // The caller gets the failure. The next turn only needs to know that this one is over.
-    this.#queue = turn.catch(() => undefined)
-    const answer = await turn
+    const answer = await this.#inTurn<Shown>({ bytes, choice, part })
     return isCoded(answer) ? plainly(answer) : answer
+  }
+
+  /** All of a value, as the editor holds it. */
+  async forEditing(bytes: Buffer, editedAs: EditedAs, isGzip: boolean): Promise<Editable> {
+    const answer = await this.#inTurn<Editable>({ bytes, editedAs, isGzip })
+    return isCoded(answer) ? { refusal: answer } : answer
   }
 
   stop(): void {
@@ -56,15 +60,22 @@ export class Formatter {
     this.#worker = undefined
   }
 
+  #inTurn<T>(order: FormatOrder): Promise<T | CodedMessage> {
+    const turn = this.#queue.then(() => this.#ask<T>(order))
+    // The caller gets the failure. The next turn only needs to know that this one is over.
+    this.#queue = turn.catch(() => undefined)
+    return turn
+  }
+
   /** @returns a text if the thread had to be ended, which says why */
-  async #ask(order: FormatOrder): Promise<Shown | CodedMessage> {
+  async #ask<T>(order: FormatOrder): Promise<T | CodedMessage> {
     clearTimeout(this.#idleTimer)
     try {
       const worker = (this.#worker ??= await startThread())
       worker.postMessage(order)
       const [shown] = await once(worker, 'message', { signal: AbortSignal.timeout(this.#limitMs) })
       this.#idleTimer = setTimeout(() => this.stop(), IDLE_MS).unref()
-      return shown as Shown
+      return shown as T
     } catch (error) {
       this.stop()
       const { code } = error as NodeJS.ErrnoException

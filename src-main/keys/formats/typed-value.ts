@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer'
+import { gzipSync } from 'node:zlib'
 import { asciiTrim } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { AppError } from '../../shared/error.ts'
@@ -43,7 +44,12 @@ export function typedJson(typed: TypedValue): TypedValue {
 }
 
 /** @throws Error if the text is not what it claims to be */
-export function bytesFromTyped({ text, as, hasBom, isCrlf, oneLine }: TypedValue): Bytes {
+export function bytesFromTyped(typed: TypedValue): Bytes {
+  const bytes = contentOf(typed)
+  return typed.isGzip === true ? gzipSync(Buffer.from(bytes, 'latin1')).toString('latin1') : bytes
+}
+
+function contentOf({ text, as, hasBom, isCrlf, oneLine }: TypedValue): Bytes {
   if (as === 'exact') return bytesFromQuoted(text)
   const problem = as === 'json' ? jsonProblem(text) : undefined
   if (problem !== undefined) throw new AppError(valueMessages.notJson(problem))

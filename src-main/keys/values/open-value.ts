@@ -1,5 +1,6 @@
 import { replyBytes } from '../../resp/reply-value.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
+import { canBeSavedBack } from '../formats/editable.ts'
 import type { FormatChoice } from '../formats/format-data.ts'
 import { type Formatter, isPlain } from '../formats/formatter.ts'
 import { PART_BYTES, WHOLE_BYTES } from '../formats/limits.ts'
@@ -37,7 +38,16 @@ export async function openValue(
     choice,
     part,
   )
-  return { ...facts, ...shown, canBeSaved: place.type === 'string' || isWhole(found) }
+  const canBeEdited = isWhole(found) && canBeSavedBack(shown.formats)
+  return { ...facts, ...shown, canBeEdited, canBeSaved: place.type === 'string' || isWhole(found) }
+}
+
+/** All of a value with its version, for an edit. @returns undefined if nothing is at that place @throws ValueRefusal */
+export async function readWhole(line: KeyLine, place: Place): Promise<{ bytes: Buffer; version: string } | undefined> {
+  const found = place.type === 'string' ? await findString(line, 0) : await findMember(line, place, 0)
+  if (found !== undefined && (!isWhole(found) || found.version === ''))
+    throw new ValueRefusal(valueMessages.tooLargeToEdit(WHOLE_BYTES / 1024 / 1024))
+  return found && { bytes: Buffer.from(found.bytes, 'latin1'), version: found.version }
 }
 
 /** The next bytes for a file. @returns null if nothing is at that place @throws ValueRefusal */

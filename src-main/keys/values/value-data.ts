@@ -50,6 +50,8 @@ export interface OpenedValue extends Shown {
   /** An edit names the version that it started from. Empty for a long string, which is not edited. */
   readonly version: string
   readonly canBeSaved: boolean
+  /** Whether `values.beginEdit` takes it, by its size and its formats. */
+  readonly canBeEdited: boolean
   readonly score?: string | undefined
   /** Of a hash's field: -1 if it never expires, undefined if the server has no expiry of fields. */
   readonly ttlMs?: number | undefined

@@ -11,6 +11,8 @@ export type MetricName =
   | 'inBytesPerS'
   | 'outBytesPerS'
   | 'evictionsPerS'
+  | 'keyCount'
+  | 'expiriesPerS'
 
 /** One node at one moment. What its server doesn't tell is missing. */
 export type NodeMetrics = Readonly<Partial<Record<MetricName, number | undefined>>>
@@ -26,7 +28,7 @@ export interface WatchedNode {
   readonly node: NodeLabel
   /** 0 if it has no limit. */
   readonly maxBytes: number | undefined
-  /** A built-in node tells the processor time of its whole process, in which other nodes and the app may run. */
+  /** A built-in node tells the CPU time of its whole process, in which other nodes and the app may run. */
   readonly sharesProcess: boolean
 }
 

@@ -1,3 +1,4 @@
+import { databaseSizesIn } from '../../client/replies/info.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { numberIn, type InfoFields } from '../asking.ts'
 import type { NodeMetrics } from './history-data.ts'
@@ -25,6 +26,7 @@ const COUNTERS = [
   'keyspace_hits',
   'keyspace_misses',
   'evicted_keys',
+  'expired_keys',
   'rejected_connections',
 ]
 /** A server's clock that disagrees with ours by more than this factor has been set. */
@@ -34,7 +36,11 @@ const SAME_MOMENT_MS = 500
 
 /** A node's metrics, all but its lag. Rates are unknown for the one step in which its counters started again. */
 export function metricsOf(now: Reading, before: Reading | undefined): NodeMetrics {
-  const levels = { usedBytes: amount(now, 'used_memory'), clientCount: amount(now, 'connected_clients') }
+  const levels = {
+    usedBytes: amount(now, 'used_memory'),
+    clientCount: amount(now, 'connected_clients'),
+    keyCount: keyCountIn(now),
+  }
   if (before === undefined) return { ...levels, ...ownRates(now) }
   const rate = (name: string): number | undefined => ratePerS(name, now, before)
   const [hits, misses] = [rate('keyspace_hits'), rate('keyspace_misses')]
@@ -46,7 +52,16 @@ export function metricsOf(now: Reading, before: Reading | undefined): NodeMetric
     inBytesPerS: rate('total_net_input_bytes'),
     outBytesPerS: rate('total_net_output_bytes'),
     evictionsPerS: rate('evicted_keys'),
+    expiriesPerS: rate('expired_keys'),
   }
+}
+
+/** An empty database has no line. Neither has any on a server that tells nothing of its keys. */
+function keyCountIn({ fields }: Reading): number | undefined {
+  const sizes = databaseSizesIn(fields)
+  return sizes.length === 0 && !fields.has('expired_keys')
+    ? undefined
+    : sizes.reduce((sum, { keyCount }) => sum + keyCount, 0)
 }
 
 function ratePerS(counter: string, now: Reading, before: Reading): number | undefined {

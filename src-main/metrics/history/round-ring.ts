@@ -10,6 +10,8 @@ const NAMES: readonly MetricName[] = [
   'inBytesPerS',
   'outBytesPerS',
   'evictionsPerS',
+  'keyCount',
+  'expiriesPerS',
 ]
 /** A node's first number says whether it answered. */
 const WIDTH = NAMES.length + 1

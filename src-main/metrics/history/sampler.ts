@@ -11,7 +11,7 @@ import { RoundRing, type Round } from './round-ring.ts'
 
 /*
  * The services keep the history, so that it outlasts a reload and all windows share one INFO per node. An hour takes at
- * most 6 MB per connection.
+ * most 7 MB per connection.
  */
 
 export type SampledConnections = Pick<ClusterConnections, 'nodes' | 'topology' | 'sharedTo'>

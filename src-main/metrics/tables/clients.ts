@@ -51,6 +51,7 @@ function clientRow(line: Bytes, node: NodeAddress): ClientRow {
   const text = (name: string): string => (fields.get(name) ? shortText(fields.get(name)!) : '')
   const number = (name: string): number | undefined => numberIn(fields.get(name))
   return {
+    id: text('id'),
     address: text('addr'),
     name: text('name'),
     user: text('user'),

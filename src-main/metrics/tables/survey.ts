@@ -4,7 +4,7 @@ import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.t
 import { withTimeout } from '../../shared/timeout.ts'
 import { mapConcurrently } from '../../shared/concurrency.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
-import type { NodeAddress } from '../../shared/address.ts'
+import { type NodeAddress, sameAddress } from '../../shared/address.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { late, numberIn, refused, serversOf, unanswered } from '../asking.ts'
@@ -35,10 +35,14 @@ const MAX_ROWS = 3000
 const NODES_AT_ONCE = 16
 const NODE_LIMIT_MS = 6000
 
-/** Asks all nodes, replicas too, each on a connection of its own, because replies may be long. One that fails or hangs is named, and left out. */
-export async function survey<T>(cluster: ClusterConnections, read: NodeReader<T>): Promise<NodeReport<T>> {
+/** Asks all nodes, replicas too, or only one, each on a connection of its own, because replies may be long. One that fails or hangs is named, and left out. */
+export async function survey<T>(
+  cluster: ClusterConnections,
+  read: NodeReader<T>,
+  only?: NodeAddress,
+): Promise<NodeReport<T>> {
   const takenAtMs = Date.now()
-  const nodes = serversOf(cluster)
+  const nodes = serversOf(cluster).filter((node) => only === undefined || sameAddress(node, only))
   const mostRows = Math.ceil(MAX_ROWS / nodes.length)
   const outcomes = await mapConcurrently(nodes, NODES_AT_ONCE, async (node): Promise<Outcome<T>> => {
     const opening = cluster.open(node)

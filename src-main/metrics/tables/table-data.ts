@@ -58,7 +58,18 @@ export interface LatencyEvents extends Rows<LatencySpike> {
   readonly thresholdMs: number | undefined
 }
 
+/** `remains`: the node has said OK, but still lists it. */
+export type ActionOutcome = 'done' | 'gone' | 'remains'
+
+/** One line of INFO. */
+export interface InfoRow {
+  readonly section: string
+  readonly name: string
+  readonly value: string
+}
+
 export interface ClientRow {
+  readonly id: string
   readonly address: string
   readonly name: string
   readonly user: string

@@ -3,7 +3,6 @@ import { dueAction } from '../../features/drills/runs.ts'
 import type { App } from '../app-state.svelte.ts'
 import { DRILL_PAGES } from '../../features/drills/drills.svelte.ts'
 import type { PaletteCommand } from './palette-command.ts'
-import { keyName } from './shortcuts.ts'
 
 const SEARCH_WORDS = ['drill', 'experiment', '演练', '实验']
 
@@ -13,7 +12,6 @@ export function drillCommands({ messages, layout, drills }: App): PaletteCommand
     icon: 'alert',
     words: [...SEARCH_WORDS, messages.drills.pages[page]],
     isAside: true,
-    ...(page === drills.page ? { keys: keyName('6') } : {}),
     run: () => {
       layout.view = 'drills'
       drills.turnTo(page)

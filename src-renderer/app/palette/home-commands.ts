@@ -3,7 +3,7 @@ import { KEY_PAGES } from '../../features/keys/keys.svelte.ts'
 import { METRIC_PAGES } from '../../features/metrics/metrics.svelte.ts'
 import type { PaletteCommand } from './palette-command.ts'
 import { startTour, turnTour } from '../../features/learn/tour-actions.ts'
-import { HOME_KEYS, keyName, SETTINGS_KEYS, SHORTCUTS_KEYS } from './shortcuts.ts'
+import { HOME_KEYS, SETTINGS_KEYS, SHORTCUTS_KEYS, viewKeys } from './shortcuts.ts'
 
 export function dataCommands({ messages, layout, keys, metrics }: App): PaletteCommand[] {
   const {
@@ -14,7 +14,7 @@ export function dataCommands({ messages, layout, keys, metrics }: App): PaletteC
     name: `${tabs.keys}${colon}${messages.keys.pages[page]}`,
     icon: 'list',
     isAside: true,
-    ...(page === keys.page ? { keys: keyName('7') } : {}),
+    ...(page === keys.page ? { keys: viewKeys('keys') } : {}),
     run: () => {
       keys.page = page
       layout.view = 'keys'
@@ -24,8 +24,8 @@ export function dataCommands({ messages, layout, keys, metrics }: App): PaletteC
     name: `${tabs.figures}${colon}${messages.figures.pages[page]}`,
     icon: 'chart',
     isAside: true,
-    words: ['metrics'],
-    ...(page === metrics.page ? { keys: keyName('8') } : {}),
+    words: ['figures'],
+    ...(page === metrics.page ? { keys: viewKeys('figures') } : {}),
     run: () => {
       metrics.page = page
       layout.view = 'figures'

@@ -9,7 +9,7 @@ import type { PaletteCommand } from './palette-command.ts'
 import { drillCommands, drillStepCommands } from './drill-commands.ts'
 import { dataCommands, homeCommands, tourCommands } from './home-commands.ts'
 import { lessonCommands, stepCommands } from './lesson-commands.ts'
-import { keyName, TERMINAL_KEYS } from './shortcuts.ts'
+import { lookUpKey, TERMINAL_KEYS, viewKeys } from './shortcuts.ts'
 
 /** The commands that are possible right now, the most useful first. */
 export function paletteCommands(app: App): PaletteCommand[] {
@@ -66,8 +66,8 @@ function wayCommands({ messages: { palette: text, evidence }, layout, lab, deplo
   }
   return [
     { name: text.showSchemes, icon: 'slots', run: showSchemes },
-    { name: text.showProxy, icon: 'exchange', keys: keyName('4'), run: () => (layout.view = 'proxy') },
-    { name: text.showExport, icon: 'box', keys: keyName('5'), run: showDeploy('export') },
+    { name: text.showProxy, icon: 'exchange', keys: viewKeys('proxy'), run: () => (layout.view = 'proxy') },
+    { name: text.showExport, icon: 'box', run: showDeploy('export') },
     { name: text.showReview, icon: 'box', run: showDeploy('review') },
     {
       name: evidence.open,
@@ -84,8 +84,15 @@ function placeCommands(app: App): PaletteCommand[] {
   const { layout, terminals } = app
   const connection = app.connections.selected
   return [
-    { name: text.showTopology, icon: 'topology', keys: keyName('1'), run: () => (layout.view = 'topology') },
-    { name: text.showSlots, icon: 'slots', keys: keyName('3'), run: () => (layout.view = 'slots') },
+    { name: text.showTopology, icon: 'topology', keys: viewKeys('topology'), run: () => (layout.view = 'topology') },
+    { name: text.showSlots, icon: 'slots', keys: viewKeys('slots'), run: () => (layout.view = 'slots') },
+    {
+      name: text.showHealth,
+      icon: 'heal',
+      keys: viewKeys('health'),
+      isAside: true,
+      run: () => (layout.view = 'health'),
+    },
     ...(connection === undefined
       ? []
       : (['views', 'history'] as const).map((mode) => ({
@@ -98,7 +105,7 @@ function placeCommands(app: App): PaletteCommand[] {
       : [{ name: app.messages.trials.offer, icon: 'play' as const, run: () => showTrials(app) }]),
     ...wayCommands(app),
     ...drillCommands(app),
-    { name: text.lookUpKey, icon: 'key', keys: keyName('2'), run: () => (layout.view = 'lookup') },
+    { name: text.lookUpKey, icon: 'key', keys: viewKeys('lookup'), run: () => lookUpKey(app) },
     {
       name: text.focusTerminal,
       icon: 'terminal',

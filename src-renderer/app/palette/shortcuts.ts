@@ -1,6 +1,7 @@
 import type { Messages } from '../../i18n/en.ts'
 import type { App } from '../app-state.svelte.ts'
-import { type Layout, TAB_VIEWS } from '../layout.svelte.ts'
+import type { Layout } from '../layout.svelte.ts'
+import { NUMBERED_VIEWS, type View } from '../places.ts'
 
 const isMac = navigator.userAgent.includes('Mac')
 
@@ -16,6 +17,18 @@ export const TERMINAL_KEYS = 'Ctrl `'
 /** `Ctrl 1`, or `⌘1` on a Mac. */
 export function keyName(key: string): string {
   return isMac ? `⌘${key}` : `Ctrl ${key}`
+}
+
+/** Only for a view that has a shortcut. */
+export function viewKeys(view: View): string {
+  return keyName(String(NUMBERED_VIEWS.indexOf(view) + 1))
+}
+
+/** Shows the key-slot lookup, ready for a name to be typed. */
+export function lookUpKey({ layout, lab, lookup }: App): void {
+  layout.view = 'lookup'
+  lab.page = 'keys'
+  lookup.wantsFocus = true
 }
 
 export interface Shortcut {
@@ -39,14 +52,14 @@ export const WINDOW_SHORTCUTS: readonly Shortcut[] = [
   {
     keys: HOME_KEYS,
     name: ({ tabs }) => tabs.home,
-    isPressed: (event) => isCommand(event, 'h') && event.shiftKey,
+    isPressed: (event, app) => isCommand(event, 'h') && event.shiftKey && !isViewAsking(app),
     run: ({ layout }) => (layout.view = 'home'),
   },
-  ...TAB_VIEWS.map((view, index): Shortcut => ({
+  ...NUMBERED_VIEWS.map((view, index): Shortcut => ({
     keys: keyName(String(index + 1)),
     name: ({ tabs }) => tabs[view],
-    isPressed: (event) => isCommand(event, String(index + 1)) && !event.shiftKey,
-    run: ({ layout }) => (layout.view = view),
+    isPressed: (event, app) => isCommand(event, String(index + 1)) && !event.shiftKey && !isViewAsking(app),
+    run: (app) => (view === 'lookup' ? lookUpKey(app) : (app.layout.view = view)),
   })),
   {
     keys: TERMINAL_KEYS,
@@ -91,6 +104,11 @@ function isCommand(event: KeyboardEvent, key: string): boolean {
   return (isMac ? event.metaKey : event.ctrlKey) && !event.altKey && event.key.toLowerCase() === key
 }
 
+/** A view's own dialog would go with the view, and with it what was typed. */
+function isViewAsking({ layout }: App): boolean {
+  return layout.dialog === undefined && document.querySelector('dialog:modal') !== null
+}
+
 function toggleSheet(sheet: 'settings' | 'shortcuts', layout: Layout): void {
   if (layout.dialog === sheet) layout.closeDialog()
   else layout.openSheet(sheet)
@@ -124,5 +142,5 @@ function isInTerminal(event: KeyboardEvent): boolean {
 }
 
 function isInField(event: KeyboardEvent): boolean {
-  return event.target instanceof Element && event.target.closest('input, textarea, select') !== null
+  return event.target instanceof Element && event.target.closest('input, textarea, select, [data-editor]') !== null
 }

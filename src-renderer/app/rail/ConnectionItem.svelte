@@ -39,7 +39,7 @@
     ? `var(--environment-${environment})`
     : `var(--shard-${connection.color})`}
   environmentName={environment === 'none' ? undefined : text.environments[environment]}
-  selected={app.layout.showsTab && app.connections.selectedId === connection.connectionId}
+  selected={app.layout.showsConnection && app.connections.selectedId === connection.connectionId}
   testId="rail-connection"
   action={{
     icon: 'close',

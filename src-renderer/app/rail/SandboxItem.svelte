@@ -58,7 +58,9 @@
   {mark}
   environmentColor={isKept ? 'transparent' : 'var(--accent)'}
   environmentName={undefined}
-  selected={app.layout.showsTab && connection !== undefined && app.connections.selectedId === connection.connectionId}
+  selected={app.layout.showsConnection &&
+    connection !== undefined &&
+    app.connections.selectedId === connection.connectionId}
   disabled={starting || (connection === undefined && sandbox.origin === 'app')}
   title={isKept
     ? actions.start(sandbox.name)

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import type { ConnectionInfo, KeyFilter } from '../../../src-main/contract/model.ts'
+  import { formatClock } from '../../../src-main/shared/format.ts'
   import EmptyState from '../../ui/EmptyState.svelte'
   import { getApp } from '../../app/app-state.svelte.ts'
   import { ALL_KEYS } from './keys.svelte.ts'
@@ -33,13 +34,18 @@
 
   function search(event: Event) {
     event.preventDefault()
-    if (typed !== undefined) keys.search(typed)
+    if (typed !== undefined)
+      keys.searchTyped(
+        typed,
+        (key) => app.values.draftOf({ ...app.connections.addressOf(connection.connectionId), key }) !== undefined,
+      )
   }
 
   function focusSearch(event: KeyboardEvent) {
     if (
       !(event.ctrlKey || event.metaKey) ||
       event.key !== 'f' ||
+      event.defaultPrevented ||
       document.querySelector('dialog[open], .xterm:focus-within') !== null
     )
       return
@@ -67,6 +73,7 @@
       filter={searched}
       isCluster={connection.kind === 'cluster'}
       testId="keys"
+      recent={keys.recentPatterns}
       onchange={(filter) => (typed = filter)}
     />
     <button type="submit" class="button" data-testid="keys-search" disabled={typed === undefined}>{text.search}</button>
@@ -97,6 +104,9 @@
   {#if results?.view?.progress !== undefined}
     <div class="foot">
       <WalkStrip progress={results.view.progress} />
+      <span class="text-note age" data-testid="keys-age">
+        {text.scannedAt(formatClock(results.startedAtMs).slice(0, 8))}
+      </span>
       <select
         class="input"
         data-testid="keys-speed"
@@ -157,5 +167,9 @@
     min-height: 22px;
     padding: 0 4px;
     font-size: var(--text-small);
+  }
+
+  .age {
+    flex: none;
   }
 </style>

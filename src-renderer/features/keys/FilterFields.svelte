@@ -8,10 +8,12 @@
     isCluster: boolean
     /** The start of each field's test id. */
     testId?: string
+    /** Patterns to offer. */
+    recent?: readonly string[]
     /** Gets undefined while a field can't be read. */
     onchange: (filter: KeyFilter | undefined) => void
   }
-  const { filter, isCluster, testId = 'filter', onchange }: Props = $props()
+  const { filter, isCluster, testId = 'filter', recent = [], onchange }: Props = $props()
   const TYPES = ['string', 'hash', 'list', 'set', 'zset', 'stream']
   const EXPIRIES = ['any', 'never', 'some', 60, 3600, 86400] as const
   const i18n = getLanguage()
@@ -50,9 +52,13 @@
     maxlength="4096"
     spellcheck="false"
     autocomplete="off"
+    list={recent.length > 0 ? `${id}-recent` : undefined}
     bind:value={pattern}
     oninput={tell}
   />
+  <datalist id="{id}-recent">
+    {#each recent as each (each)}<option value={each}></option>{/each}
+  </datalist>
   <select class="input" data-testid="{testId}-type" aria-label={text.type} bind:value={type} onchange={tell}>
     <option value="">{text.anyType}</option>
     {#each new Set([...TYPES, filter.type ?? 'string']) as each (each)}<option value={each}>{each}</option>{/each}

@@ -13,6 +13,7 @@
   import { jobEntries } from './key-menu.ts'
   import KeyRows from './KeyRows.svelte'
   import OtherDatabases from './OtherDatabases.svelte'
+  import SelectedKeys from './SelectedKeys.svelte'
 
   const { connection, results, onnew }: { connection: ConnectionInfo; results: KeyResults; onnew: () => void } =
     $props()
@@ -46,11 +47,6 @@
     }, TICK_MS)
     return () => clearInterval(timer)
   })
-
-  function searchInside() {
-    const isQuoted = /^".*"$/.test(filter.pattern)
-    keys.search({ pattern: isQuoted ? `"*${filter.pattern.slice(1, -1)}*"` : `*${filter.pattern}*` })
-  }
 </script>
 
 <div class="head">
@@ -136,7 +132,12 @@
     <KeyRows {connection} {results} />
   {:else if view?.state === 'ended' && view.progress === undefined}
     <EmptyState icon="search" title={text.noSuchName}>
-      <button type="button" class="button" data-testid="keys-search-inside" onclick={searchInside}>
+      <button
+        type="button"
+        class="button"
+        data-testid="keys-search-inside"
+        onclick={() => keys.searchInside(filter.pattern)}
+      >
         {text.searchInside}
       </button>
     </EmptyState>
@@ -152,6 +153,7 @@
     <EmptyState icon="search" title={text.noneYet} />
   {/if}
 </div>
+<SelectedKeys {connection} {results} />
 
 <style>
   .head,

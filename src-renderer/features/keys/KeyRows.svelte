@@ -6,7 +6,7 @@
   import { hiddenAbovePx, scrollHeightPx, scrollTopShowing } from '../../ui/long-scroll.ts'
   import { visibleRows } from '../../ui/row-window.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
-  import type { KeyResults } from './key-results.svelte.ts'
+  import type { KeyResults, RowName } from './key-results.svelte.ts'
   import { rowEntries } from './key-menu.ts'
   import KeyLine from './KeyLine.svelte'
 
@@ -18,8 +18,12 @@
   let scroller = $state<HTMLElement>()
   let scrollTopPx = $state(untrack(() => results.scrollTopPx))
   let viewHeightPx = $state(0)
-  /** The row that the keyboard is at. */
-  let active = $state(0)
+  /** A scan moves rows, so the keyboard is at a name. Only a row that was not loaded yet is known by its number. */
+  let cursor = $state.raw<{ readonly index: number; readonly row: RowName | undefined }>({ index: 0, row: undefined })
+  /** The row from which Shift selects. */
+  let anchor: RowName | undefined
+  const cursorIndex = $derived(cursor.row === undefined ? cursor.index : results.indexOf(cursor.row))
+  const active = $derived(cursorIndex ?? cursor.index)
   const list = $derived({ rowCount: results.view?.rowCount ?? 0, rowHeightPx: ROW_HEIGHT_PX, viewHeightPx })
   const abovePx = $derived(hiddenAbovePx(list, scrollTopPx))
   const inSight = $derived(visibleRows(list.rowCount, ROW_HEIGHT_PX, abovePx, viewHeightPx, 0))
@@ -32,17 +36,69 @@
     scroller?.scrollTo({ top: untrack(() => scrollTopPx) })
   })
 
+  $effect(() => {
+    const name = app.keys.opened
+    if (name !== undefined) cursor = { index: untrack(() => active), row: (anchor = { kind: 'key', name }) }
+  })
+
+  function pointAt(index: number): RowName | undefined {
+    cursor = { index, row: results.rowAt(index) }
+    return cursor.row
+  }
+
   function choose(index: number) {
     const row = results.rowAt(index)
-    active = index
+    anchor = pointAt(index)
     if (row === undefined) return
+    if (row.kind === 'key') results.selected.clear()
     if (row.name === undefined) app.notices.fail({ code: 'REFUSED', message: app.messages.keys.tooLong })
     else if (row.kind === 'folder') void results.fold(row.name, !row.isOpen)
     else app.keys.opened = row.name
   }
 
+  function keyOf(row: RowName | undefined): string | undefined {
+    return row?.kind === 'key' ? row.name : undefined
+  }
+
+  /** As in a file manager, the highlighted key is the first of the selection. */
+  function toggle(index: number) {
+    const [name, first] = [keyOf(results.rowAt(index)), app.keys.opened]
+    const { selected } = results
+    if (
+      selected.size === 0 &&
+      first !== undefined &&
+      first !== name &&
+      results.indexOf({ kind: 'key', name: first }) !== undefined
+    )
+      selected.add(first)
+    anchor = pointAt(index)
+    if (name !== undefined && !selected.delete(name)) selected.add(name)
+  }
+
+  function selectUpTo(index: number) {
+    const from = anchor === undefined ? active : results.indexOf(anchor)
+    const names = from === undefined ? undefined : results.namesBetween(from, index)
+    pointAt(index)
+    if (names === undefined) return app.notices.fail({ code: 'REFUSED', message: app.messages.keys.tooFarApart })
+    results.selected.clear()
+    for (const name of names) results.selected.add(name)
+  }
+
+  /** @returns false for a key that means nothing here */
+  function actOn({ key, ctrlKey, metaKey }: KeyboardEvent): boolean {
+    const name = keyOf(cursor.row ?? results.rowAt(active))
+    const names = results.selected.size > 0 ? [...results.selected] : name === undefined ? [] : [name]
+    if (key === ' ' && (ctrlKey || metaKey)) toggle(active)
+    else if (key === 'Escape' && results.selected.size > 0) results.selected.clear()
+    else if (connection.readOnly) return false
+    else if ((key === 'Delete' || (key === 'Backspace' && metaKey)) && names.length > 0) results.toDelete = names
+    else if (key === 'F2' && names.length === 1) app.keys.ask(names[0]!, 'rename')
+    else return false
+    return true
+  }
+
   function moveTo(index: number) {
-    active = Math.max(0, Math.min(index, list.rowCount - 1))
+    pointAt(Math.max(0, Math.min(index, list.rowCount - 1)))
     scroller?.scrollTo({ top: scrollTopShowing(list, scrollTopPx, active) })
   }
 
@@ -64,8 +120,13 @@
       End: Infinity,
     }
     const isOpen = row?.kind === 'folder' ? row.isOpen : undefined
-    if (event.key in steps) moveTo(active + steps[event.key]!)
-    else if (
+    if (actOn(event)) return event.preventDefault()
+    if (event.key in steps) {
+      anchor ??= results.rowAt(active)
+      moveTo(active + steps[event.key]!)
+      if (event.shiftKey) selectUpTo(active)
+      else anchor = cursor.row
+    } else if (
       event.key === 'Enter' ||
       event.key === ' ' ||
       (event.key === 'ArrowRight' && isOpen === false) ||
@@ -85,11 +146,14 @@
 
   function onclick(event: MouseEvent) {
     const index = indexAt(event)
-    if (index !== undefined) choose(index)
+    if (index === undefined) return
+    if (event.shiftKey) selectUpTo(index)
+    else if (event.ctrlKey || event.metaKey) toggle(index)
+    else choose(index)
   }
 
   function openMenu(at: Point, opener: Element, event: Event) {
-    active = indexAt(event) ?? active
+    pointAt(indexAt(event) ?? active)
     const row = results.rowAt(active)
     const { left, bottom } = document.getElementById(`${id}-${active}`)?.getBoundingClientRect() ?? {
       left: at.x,
@@ -98,7 +162,7 @@
     if (row !== undefined)
       app.menu.open({
         label: row.label,
-        entries: rowEntries(app, connection, results.filter, row),
+        entries: rowEntries(app, connection, results, row),
         at: event instanceof KeyboardEvent ? { x: left, y: bottom } : at,
         opener,
       })
@@ -108,6 +172,7 @@
 <div
   class="scroller"
   role="tree"
+  aria-multiselectable="true"
   tabindex="0"
   data-testid="key-rows"
   aria-label={app.messages.keys.list}
@@ -126,14 +191,16 @@
         {@const row = results.rowAt(index)}
         <div
           class="row"
-          class:active={index === active}
+          class:active={index === cursorIndex}
           id="{id}-{index}"
           role="treeitem"
           data-index={index}
           data-testid={row && `${row.kind}-row`}
           aria-level={(row?.depth ?? 0) + 1}
           aria-expanded={row?.kind === 'folder' ? row.isOpen : undefined}
-          aria-selected={row?.kind === 'key' && row.name !== undefined && row.name === app.keys.opened}
+          aria-selected={row?.kind === 'key' &&
+            row.name !== undefined &&
+            (results.selected.size > 0 ? results.selected.has(row.name) : row.name === app.keys.opened)}
           style:height="{ROW_HEIGHT_PX}px"
         >
           {#if row === undefined}…{:else}<KeyLine
@@ -175,6 +242,10 @@
 
   .row:hover {
     background: var(--surface-hover);
+  }
+
+  .rows {
+    user-select: none;
   }
 
   .row[aria-selected='true'] {

@@ -2,6 +2,7 @@ import type { FolderRow, KeyRow } from '../../../src-main/contract/keys.ts'
 import type { ConnectionInfo, KeyFilter } from '../../../src-main/contract/model.ts'
 import type { App } from '../../app/app-state.svelte.ts'
 import type { MenuEntry } from '../../ui/menu-state.svelte.ts'
+import type { KeyResults } from './key-results.svelte.ts'
 
 const JOBS = [
   { kind: 'export', icon: 'disk', writes: false },
@@ -31,11 +32,11 @@ export function jobEntries(
 export function rowEntries(
   app: App,
   connection: ConnectionInfo,
-  searched: KeyFilter,
+  results: KeyResults,
   row: KeyRow | FolderRow,
 ): MenuEntry[] {
   const text = app.messages.keys
-  const { name } = row
+  const [{ name }, searched] = [row, results.filter]
   if (name === undefined) return []
   const copy: MenuEntry = {
     id: 'keys-copy-name',
@@ -43,7 +44,8 @@ export function rowEntries(
     icon: 'copy',
     run: () => void navigator.clipboard.writeText(name),
   }
-  if (row.kind === 'key' || row.pattern === undefined) return [copy]
+  if (row.kind === 'key') return [copy, ...editEntries(app, connection, results, name)]
+  if (row.pattern === undefined) return [copy]
   const filter = { ...searched, pattern: row.pattern }
   // A filter has one pattern, so the folder's would replace the search's and might match more than the list shows.
   const whyNot = ['', '*', row.pattern].includes(searched.pattern) ? undefined : text.notWithPattern
@@ -51,5 +53,29 @@ export function rowEntries(
     copy,
     { id: 'keys-only-folder', label: text.onlyFolder, icon: 'search', run: () => app.keys.search(filter) },
     ...jobEntries(app, connection, filter, whyNot),
+  ]
+}
+
+/** On a key of the selection, deleting takes all of it. */
+function editEntries(
+  { keys, messages }: App,
+  { readOnly }: ConnectionInfo,
+  results: KeyResults,
+  name: string,
+): MenuEntry[] {
+  const text = messages.keys
+  const whyNot = readOnly ? text.readOnly : undefined
+  const names = results.selected.has(name) ? [...results.selected] : [name]
+  return [
+    { id: 'keys-rename', label: text.row.rename, icon: 'edit', whyNot, run: () => keys.ask(name, 'rename') },
+    { id: 'keys-set-expiry', label: text.row.expiry, icon: 'clock', whyNot, run: () => keys.ask(name, 'expiry') },
+    {
+      id: 'keys-delete-row',
+      label: names.length === 1 ? text.row.delete : text.row.deleteMany(names.length),
+      icon: 'trash',
+      isApart: true,
+      whyNot,
+      run: () => (results.toDelete = names),
+    },
   ]
 }

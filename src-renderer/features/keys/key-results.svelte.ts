@@ -1,3 +1,4 @@
+import { SvelteSet } from 'svelte/reactivity'
 import type { Result } from '../../../src-main/contract/errors.ts'
 import type { FolderRow, KeyFacts, KeyListView, KeyRow } from '../../../src-main/contract/keys.ts'
 import type { KeyFilter } from '../../../src-main/contract/model.ts'
@@ -9,6 +10,8 @@ import type { FeatureContext } from '../../app/feature-context.ts'
 const SPARE_ROWS = 50
 const MAX_ROWS = 300
 
+export type RowName = Pick<KeyRow | FolderRow, 'kind' | 'name'>
+
 interface Search {
   readonly address: KeyspaceAddress
   readonly filter: KeyFilter
@@ -19,6 +22,11 @@ interface Search {
 export class KeyResults {
   readonly address: KeyspaceAddress
   readonly filter: KeyFilter
+  readonly startedAtMs = Date.now()
+  /** The names of the keys that the user has selected. */
+  readonly selected = new SvelteSet<string>()
+  /** Those that the user is being asked about. */
+  toDelete = $state.raw<readonly string[] | undefined>(undefined)
   view = $state.raw<KeyListView | undefined>(undefined)
   facts = $state.raw<Readonly<Record<string, KeyFacts>>>(byName([]))
   failure = $state.raw<Extract<Result<unknown>, { ok: false }> | undefined>(undefined)
@@ -28,15 +36,20 @@ export class KeyResults {
   scrollTopPx = 0
   readonly #around: FeatureContext
   readonly #searchId: Promise<string | undefined>
-  readonly #onFoundByName: (name: string) => void
+  /** Gets undefined if no key has that name. */
+  readonly #onLookedUp: (name: string | undefined) => void
   #inSight: RowWindow = { first: 0, end: 0 }
   #isLoading = false
   #isLoadDue = false
   #isReadingFacts = false
 
-  constructor(around: FeatureContext, { address, filter, separator }: Search, onFoundByName: (name: string) => void) {
+  constructor(
+    around: FeatureContext,
+    { address, filter, separator }: Search,
+    onLookedUp: (name: string | undefined) => void,
+  ) {
     this.#around = around
-    this.#onFoundByName = onFoundByName
+    this.#onLookedUp = onLookedUp
     this.address = address
     this.filter = filter
     this.#searchId = around.bridge
@@ -48,6 +61,13 @@ export class KeyResults {
   /** Undefined while it is on its way. */
   rowAt(index: number): KeyRow | FolderRow | undefined {
     return this.view?.rows[index - this.view.first]
+  }
+
+  /** Undefined unless that row is loaded. */
+  indexOf({ kind, name }: RowName): number | undefined {
+    const { first = 0, rows = [] } = this.view ?? {}
+    const at = name === undefined ? -1 : rows.findIndex((row) => row.kind === kind && row.name === name)
+    return at === -1 ? undefined : first + at
   }
 
   lookAt(inSight: RowWindow): void {
@@ -78,8 +98,21 @@ export class KeyResults {
   #take(view: KeyListView): void {
     const hasJustEnded = view.state === 'ended' && this.view?.state !== 'ended'
     this.view = view
-    if (hasJustEnded && view.progress === undefined && view.keyCount === 1)
-      this.#onFoundByName(view.rows.find(({ kind }) => kind === 'key')?.name ?? this.filter.pattern)
+    if (!hasJustEnded || view.progress !== undefined) return
+    if (view.keyCount === 0) this.#onLookedUp(undefined)
+    else if (view.keyCount === 1)
+      this.#onLookedUp(view.rows.find(({ kind }) => kind === 'key')?.name ?? this.filter.pattern)
+  }
+
+  /** The keys from one row to another, without those in closed folders. @returns undefined if some of these rows are not loaded */
+  namesBetween(one: number, other: number): string[] | undefined {
+    const names: string[] = []
+    for (let index = Math.min(one, other); index <= Math.max(one, other); index++) {
+      const row = this.rowAt(index)
+      if (row === undefined) return undefined
+      if (row.kind === 'key' && row.name !== undefined) names.push(row.name)
+    }
+    return names
   }
 
   /** The names of the keys in sight. */
@@ -122,6 +155,7 @@ export class KeyResults {
   }
 
   note(change: { readonly added?: string; readonly removed?: string }): Promise<void> {
+    if (change.removed !== undefined) this.selected.delete(change.removed)
     return this.#change((searchId) => this.#around.bridge.call('keys.note', { searchId, ...change }))
   }
 

@@ -7,12 +7,17 @@ import type { FeatureContext } from '../../app/feature-context.ts'
 
 export const KEY_PAGES = ['browse', 'sizes', 'bulk', 'compare'] as const
 export const ARRANGEMENTS = ['tree', 'flat'] as const
+const MAX_RECENT = 20
 export const ALL_KEYS: KeyFilter = { pattern: '' }
 
 /** The tab Keys: its page, the search in its list, and the key that is open. */
 export class Keys {
   page = $state<(typeof KEY_PAGES)[number]>('browse')
   arrangement = $state(recall('keyArrangement', ARRANGEMENTS) ?? 'tree')
+  /** What the open key is to ask as soon as it is read. */
+  wanted = $state.raw<{ readonly name: string; readonly what: 'rename' | 'expiry' } | undefined>(undefined)
+  /** The latest searches, newest first. Names may be anybody's data, so they are not stored. */
+  recentPatterns = $state.raw<readonly string[]>([])
   #results = $state.raw<KeyResults | undefined>(undefined)
   #isOutdated = $state(false)
   #opened = $state.raw<{ readonly keyspaceId: string | undefined; readonly name: string } | undefined>(undefined)
@@ -60,10 +65,31 @@ export class Keys {
     this.#turnToList()
   }
 
+  /** Opens a key together with one of its dialogs. */
+  ask(name: string, what: 'rename' | 'expiry'): void {
+    this.results?.selected.clear()
+    this.opened = name
+    this.wanted = { name, what }
+  }
+
   /** Turns to the list and searches. A key that is found by its name opens. */
-  search(filter: KeyFilter): void {
-    this.#begin(filter, (name) => (this.opened = name))
+  search(filter: KeyFilter, onNoSuchName?: () => void): void {
+    this.#begin(filter, (name) => (name === undefined ? onNoSuchName?.() : (this.opened = name)))
     this.#turnToList()
+  }
+
+  /** The same for what the user has typed. If no key has that name, it opens its draft, or finds the names that contain it. */
+  searchTyped(filter: KeyFilter, hasDraft: (name: string) => boolean): void {
+    const { pattern } = filter
+    if (pattern !== '')
+      this.recentPatterns = [pattern, ...this.recentPatterns.filter((each) => each !== pattern)].slice(0, MAX_RECENT)
+    this.search(filter, () => (hasDraft(pattern) ? (this.opened = pattern) : this.searchInside(pattern)))
+  }
+
+  searchInside(name: string): void {
+    // A backslash that escapes nothing is part of the name.
+    const escaped = name.replace(/\\[*?[\]\\]?/g, (found) => (found.length === 1 ? '\\\\' : found))
+    this.search({ pattern: /^".*"$/.test(name) ? `"*${name.slice(1, -1)}*"` : `*${escaped}*` })
   }
 
   scanAgain(): void {
@@ -75,13 +101,13 @@ export class Keys {
     this.#isOutdated = true
   }
 
-  #begin(filter: KeyFilter, onFoundByName?: (name: string) => void): void {
+  #begin(filter: KeyFilter, onLookedUp?: (name: string | undefined) => void): void {
     const { selectedId } = this.#around.connections
     if (selectedId === undefined) return
     const results: KeyResults = new KeyResults(
       this.#around,
       { address: this.#around.connections.addressOf(selectedId), filter, separator: this.separator },
-      (name) => results === this.results && onFoundByName?.(name),
+      (name) => results === this.results && onLookedUp?.(name),
     )
     this.#results = results
     this.#isOutdated = false

@@ -21,6 +21,12 @@
     void app.topology?.shards
     void lookup.ask(lookup.keys, connection?.connectionId)
   })
+
+  function takeFocus(field: HTMLTextAreaElement) {
+    lookup.wantsFocus = false
+    field.focus()
+    field.select()
+  }
 </script>
 
 <LabSheet heading={text.heading} lead={text.lead}>
@@ -33,6 +39,7 @@
         data-testid="lookup-input"
         placeholder={text.placeholder}
         bind:value={lookup.text}
+        {@attach lookup.wantsFocus && takeFocus}
         spellcheck="false"
         autocapitalize="off"
         autocomplete="off"></textarea>

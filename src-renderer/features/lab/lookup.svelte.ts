@@ -11,6 +11,8 @@ const PAUSE_MS = 60
 /** The keys to look up, and the answers. */
 export class KeyLookup {
   text = $state('')
+  /** Until its field has taken the focus. */
+  wantsFocus = $state(false)
   answers = $state.raw<readonly KeySlotAnswer[]>([])
   failure = $state.raw<Extract<Result<unknown>, { ok: false }> | undefined>(undefined)
   readonly keys = $derived(keysFromText(this.text))

@@ -13,13 +13,13 @@
   const { tour, layout } = app
   const text = $derived(app.messages.tour)
   const POINTS_AT: Readonly<Record<TourStep, readonly string[]>> = {
-    topology: ['tab-topology', 'topology'],
+    topology: ['view-topology', 'topology'],
     terminal: ['tab-terminal', 'terminal'],
     trace: ['tab-trace', 'trace-list'],
-    slots: ['tab-slots', 'slot-find'],
+    slots: ['view-slots', 'slot-find'],
     keys: ['tab-keys', 'keys-page-browse'],
-    figures: ['tab-figures', 'figures-page-charts'],
-    drills: ['tab-drills', 'drills-page-drills'],
+    figures: ['tab-metrics', 'figures-page-charts'],
+    drills: ['view-drills', 'drills-page-drills'],
     home: ['rail-home', 'rail-tools'],
   }
   const isLast = $derived(tour.index === TOUR_STEPS.length - 1)

@@ -51,7 +51,18 @@ const OF_PARTS: readonly (readonly [ShortcutGroup['id'], Partial<Record<keyof Te
       zoom: ['+', '-', '0'],
     },
   ],
-  ['keys', { searchKeys: [keyName('F')], moveKey: ['↑ ↓'], fold: ['→ ←'], openKey: ['Enter'] }],
+  [
+    'keys',
+    {
+      searchKeys: [keyName('F')],
+      moveKey: ['↑ ↓'],
+      fold: ['→ ←'],
+      openKey: ['Enter'],
+      selectKeys: ['Shift ↑ ↓', 'Ctrl Space'],
+      renameKey: ['F2'],
+      deleteKeys: ['Delete'],
+    },
+  ],
   ['tour', { tourSteps: ['← →'], leaveTour: ['Esc'] }],
 ]
 

@@ -26,8 +26,8 @@ export function noticeStep(app: App): void {
 
 export function showTrial({ layout, selection }: App): void {
   // A narrow window has the inspector only beside the topology.
-  if (layout.narrow) layout.view = 'topology'
-  else layout.showInspector(true)
+  if (layout.narrow || layout.view === 'lessons') layout.view = 'topology'
+  if (!layout.narrow) layout.showInspector(true)
   selection.trial()
 }
 

@@ -10,10 +10,17 @@
   import { percentAt } from './time-chart.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
   import type { MetricCharts } from './metric-charts.svelte.ts'
+  import type { ChartEvent } from './chart-events.ts'
   import type { Plot } from './plot.ts'
 
-  /** `isOfProcess`: the figure is that of a process which several nodes may share. */
-  const { kind, charts, isOfProcess }: { kind: ChartKind; charts: MetricCharts; isOfProcess: boolean } = $props()
+  interface Props {
+    kind: ChartKind
+    charts: MetricCharts
+    events: readonly ChartEvent[]
+    /** The value is that of a process which several nodes may share. */
+    isOfProcess: boolean
+  }
+  const { kind, charts, events, isOfProcess }: Props = $props()
   const app = getApp()
   const text = $derived(app.messages.figures.charts)
   const title = $derived(isOfProcess ? text.processTitle : text.titles[kind.id])
@@ -58,7 +65,7 @@
     return () => plot?.destroy()
   })
 
-  // Each chart is drawn in a task of its own: all eight at once would hold up the page.
+  // Each chart is drawn in a task of its own: all at once would hold up the page.
   $effect(() => {
     const {
       drawn: nodes,
@@ -133,6 +140,11 @@
       onpointerleave={() => (charts.pointedMs = readOutSide = undefined)}
     >
       {#if loadFailure !== undefined}<p>{text.notLoaded(loadFailure)}</p>{:else if isEmpty}<p>{emptyText}</p>{/if}
+      {#each events as event, at (at)}<div
+          class="event {event.kind}"
+          data-testid="chart-event"
+          style:left="{percentAt(event.atMs, charts.range)}%"
+        ></div>{/each}
       {#if cursorPercent !== undefined}<div
           class="cursor"
           data-testid="chart-cursor"
@@ -234,11 +246,20 @@
     text-align: center;
   }
 
-  .cursor {
+  .cursor,
+  .event {
     position: absolute;
     inset-block: 0;
     border-left: 1px solid var(--ink-soft);
     pointer-events: none;
+  }
+
+  .event {
+    border-left: 2px dotted var(--accent);
+  }
+
+  .event.failover {
+    border-left: 2px dashed var(--warn);
   }
 
   .read-out {

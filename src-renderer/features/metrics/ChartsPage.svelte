@@ -5,24 +5,31 @@
   import Failure from '../../ui/Failure.svelte'
   import Icon from '../../ui/Icon.svelte'
   import { CHARTS, formatTimeOfDay } from './metric-charts.ts'
-  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import { historyOf } from '../change/change-history.ts'
+  import { eventsIn } from './chart-events.ts'
   import { ROLE_CHOICES, SPANS_MS } from './metric-charts.svelte.ts'
   import Chart from './Chart.svelte'
   import Remark from './Remark.svelte'
   import Silences from './Silences.svelte'
   import ValuesTable from './ValuesTable.svelte'
-  import { getMetrics } from './metrics.svelte.ts'
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const i18n = getLanguage()
-  const metrics = getMetrics()
-  const text = $derived(i18n.messages.figures.charts)
-  const charts = metrics.chartsOf(untrack(() => connection.connectionId))
+  const app = getApp()
+  const text = $derived(app.messages.figures.charts)
+  const charts = app.metrics.chartsOf(untrack(() => connection.connectionId))
   const sharesProcess = $derived(charts.listed.some((watched) => watched.sharesProcess))
   const lastIndex = $derived(charts.rounds.length - 1)
+  const changes = $derived(historyOf(app.changes.of(connection.connectionId)))
+  const events = $derived(
+    eventsIn(charts.range, app.timeLine.of(connection.connectionId).entries, changes, app.messages),
+  )
   const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve))
 
-  onMount(() => charts.follow())
+  onMount(() => {
+    void app.timeLine.load(connection.connectionId)
+    return charts.follow()
+  })
 
   function pin(index: number) {
     charts.pointedMs = undefined
@@ -30,7 +37,7 @@
   }
 </script>
 
-<section aria-label={i18n.messages.figures.pages.charts} data-testid="figures-charts">
+<section aria-label={app.messages.figures.pages.charts} data-testid="figures-charts">
   {#if charts.failure}<Failure failure={charts.failure} />{/if}
   {#if charts.round}
     <div class="content">
@@ -81,9 +88,20 @@
         {#each CHARTS as kind (kind.id)}<Chart
             {kind}
             {charts}
+            {events}
             isOfProcess={kind.id === 'cpu' && sharesProcess}
           />{/each}
       </div>
+      {#if events.length > 0}
+        <ul class="flex-row flex-wrap" aria-label={text.events} data-testid="figures-events">
+          {#each events as { kind, atMs, text: words }, at (at)}<li>
+              <button type="button" class="icon-button" onclick={() => (charts.pinnedMs = atMs)}>
+                <span class="sign {kind}"></span>{formatTimeOfDay(atMs)}
+                {words}
+              </button>
+            </li>{/each}
+        </ul>
+      {/if}
       <!-- The table is built a task after the charts, for both at once take a slow machine a tenth of a second. -->
       {#await nextTask() then}<ValuesTable {charts} />{/await}
       <Remark text={text.cost(Math.round(charts.seen.everyMs / 1000))} />
@@ -91,7 +109,7 @@
       {#if sharesProcess}<Remark text={text.shared} />{/if}
     </div>
   {:else if !charts.failure}
-    <EmptyState icon="chart" title={i18n.messages.figures.table.asking} />
+    <EmptyState icon="chart" title={app.messages.figures.table.asking} />
   {/if}
 </section>
 
@@ -130,10 +148,25 @@
     accent-color: var(--accent);
   }
 
+  .sign {
+    height: 14px;
+    border-left: 2px dotted var(--accent);
+  }
+
+  .sign.failover {
+    border-left: 2px dashed var(--warn);
+  }
+
   .charts {
     display: grid;
-    grid-template-columns: repeat(4, 1fr);
+    grid-template-columns: repeat(5, 1fr);
     gap: var(--space-2);
+  }
+
+  @container (width < 1000px) {
+    .charts {
+      grid-template-columns: repeat(4, 1fr);
+    }
   }
 
   @container (width < 740px) {

@@ -3,17 +3,20 @@
   import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
   import { rowsWithNodes, type Column } from './metric-table.ts'
   import { formatBytes, formatSeconds } from '../../../src-main/shared/format.ts'
-  import { getBridge } from '../../bridge.ts'
-  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { formatAddress } from '../../../src-main/shared/address.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import Icon from '../../ui/Icon.svelte'
+  import { tellOutcome } from './node-actions.ts'
   import { cutText, nodeColumn } from './columns.ts'
   import ReportPage from './ReportPage.svelte'
 
   type Row = ClientRow & { readonly node: NodeLabel }
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const i18n = getLanguage()
-  const bridge = getBridge()
-  const { clients: text, table, units } = $derived(i18n.messages.figures)
+  const app = getApp()
+  const { bridge } = app
+  let report: { refresh(): Promise<void> } | undefined
+  const { clients: text, table, units } = $derived(app.messages.figures)
   let hidesOwn = $state(false)
   const columns = $derived<Column<Row>[]>([
     nodeColumn(table),
@@ -58,9 +61,43 @@
     ),
     empty: text.empty,
   })
+
+  function askToKill({ node, id, address, name, flags }: Row) {
+    const { connectionId } = connection
+    const kill = async (): Promise<void> => {
+      const client = { node: { host: node.host, port: node.port }, clientId: id, clientAddress: address }
+      tellOutcome(await bridge.call('figures.killClient', { connectionId, ...client }), text.wasKilled(address), app)
+      await report?.refresh()
+    }
+    app.layout.confirm({
+      title: text.killTitle(name === '' ? address : `${address} (${name})`, formatAddress(node)),
+      lead: /[SM]/.test(flags) ? text.killLinkLead : text.killLead,
+      action: text.kill,
+      connection,
+      run: () => void kill(),
+    })
+  }
 </script>
 
+{#snippet killButton(row: Row)}
+  {#if !row.isOwn && row.id !== ''}
+    <button
+      type="button"
+      class="icon-button"
+      data-testid="figures-kill"
+      aria-label="{text.kill} {row.address}"
+      title={text.kill}
+      onclick={() => askToKill(row)}
+    >
+      <Icon name="close" size={14} />
+    </button>
+  {/if}
+{/snippet}
+
 <ReportPage
+  bind:this={report}
+  lead={connection.readOnly ? undefined : killButton}
+  leadTitle={text.kill}
   page="clients"
   ask={(filter) => bridge.call('figures.clients', { connectionId: connection.connectionId, filter })}
   {read}

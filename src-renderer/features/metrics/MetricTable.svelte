@@ -18,8 +18,8 @@
     /** Rows that follow each other with the same answer belong together. */
     groupOf?: ((row: R) => unknown) | undefined
     /** A control at the start of each row, and its heading. */
-    lead?: Snippet<[R]>
-    leadTitle?: string
+    lead?: Snippet<[R]> | undefined
+    leadTitle?: string | undefined
   }
   const { label, columns, rows, order, onsort, groupOf, lead, leadTitle }: Props = $props()
   const i18n = getLanguage()

@@ -12,6 +12,7 @@
   import ClientsPage from './ClientsPage.svelte'
   import CommandsPage from './CommandsPage.svelte'
   import DifferencesPage from './DifferencesPage.svelte'
+  import InfoPage from './InfoPage.svelte'
   import LatencyPage from './LatencyPage.svelte'
   import SlowLogPage from './SlowLogPage.svelte'
 
@@ -20,7 +21,7 @@
   const layout = getLayout()
   const i18n = getLanguage()
 
-  // Eight charts and wide tables need the whole window.
+  // The charts and wide tables need the whole window.
   $effect(() => {
     layout.isSpread = true
     return () => (layout.isSpread = false)
@@ -48,6 +49,8 @@
       <CommandsPage {connection} />
     {:else if metrics.page === 'big'}
       <BigCommandsPage {connection} />
+    {:else if metrics.page === 'info'}
+      <InfoPage {connection} />
     {:else if metrics.page === 'differences'}
       <DifferencesPage {connection} />
     {:else if metrics.page === 'memory'}

@@ -41,10 +41,26 @@
     groupOf?: (row: R) => unknown
     /** Whether `ask` applies the filter, and so finds rows that were cut. */
     isSearched?: boolean
-    tools?: Snippet<[A]>
+    /** Gets the node that is chosen, if one is. */
+    tools?: Snippet<[A, NodeLabel | undefined]>
+    /** A control at the start of each row, and its heading. */
+    lead?: Snippet<[R]> | undefined
+    leadTitle?: string
     remarks?: Snippet<[A]>
   }
-  const { page, ask, read, columns, sortedBy, groupOf, isSearched = false, tools, remarks }: Props = $props()
+  const {
+    page,
+    ask,
+    read,
+    columns,
+    sortedBy,
+    groupOf,
+    isSearched = false,
+    tools,
+    lead,
+    leadTitle,
+    remarks,
+  }: Props = $props()
   const i18n = getLanguage()
   const metrics = getMetrics()
   const text = $derived(i18n.messages.figures.table)
@@ -60,7 +76,7 @@
   const address = $derived(reading?.nodes.some((node) => formatAddress(node) === wantedAddress) ? wantedAddress : '')
   const rows = $derived(matchingRows(reading?.rows ?? [], columns, filter, address))
 
-  async function refresh() {
+  export async function refresh() {
     if (isAsking) return
     isAsking = true
     askedFilter = isSearched ? filter : ''
@@ -120,7 +136,10 @@
           {formatAddress(node)}
         </option>{/each}
     </select>
-    {#if answer}{@render tools?.(answer)}{/if}
+    {#if answer}{@render tools?.(
+        answer,
+        reading?.nodes.find((node) => formatAddress(node) === address),
+      )}{/if}
     <div class="end flex-row flex-wrap">
       <span role="status" data-testid="figures-taken">
         {isAsking
@@ -156,6 +175,8 @@
             {columns}
             {rows}
             {groupOf}
+            {lead}
+            {leadTitle}
             {order}
             onsort={(chosen) => (order = chosen)}
           />{/key}

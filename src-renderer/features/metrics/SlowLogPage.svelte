@@ -4,8 +4,9 @@
   import { formatMicroseconds } from './metric-charts.ts'
   import { nodesBy, rowsWithNodes, type Column } from './metric-table.ts'
   import Term from '../../ui/Term.svelte'
-  import { getBridge } from '../../bridge.ts'
-  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { formatAddress } from '../../../src-main/shared/address.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import { tellOutcome } from './node-actions.ts'
   import { commandColumns, cutText, nodeColumn, settingLine, timeColumn } from './columns.ts'
   import Remark from './Remark.svelte'
   import ReportPage from './ReportPage.svelte'
@@ -13,9 +14,10 @@
   type Row = LoggedCommand & { readonly node: NodeLabel; readonly threshold: number | undefined }
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const i18n = getLanguage()
-  const bridge = getBridge()
-  const { slow: text, table, units, big } = $derived(i18n.messages.figures)
+  const app = getApp()
+  const { bridge } = app
+  let report: { refresh(): Promise<void> } | undefined
+  const { slow: text, table, units, big } = $derived(app.messages.figures)
   const columns = $derived<Column<Row>[]>([
     timeColumn(table),
     nodeColumn(table),
@@ -47,16 +49,44 @@
     ),
     empty: text.empty,
   })
+
+  function askToReset(node: NodeLabel | undefined, nodeCount: number) {
+    const { connectionId } = connection
+    const where = node === undefined ? table.everyNode(nodeCount) : formatAddress(node)
+    const reset = async (): Promise<void> => {
+      const at = node && { node: { host: node.host, port: node.port } }
+      tellOutcome(await bridge.call('figures.resetSlowLog', { connectionId, ...at }), text.wasReset(where), app)
+      await report?.refresh()
+    }
+    app.layout.confirm({
+      title: text.resetTitle(where),
+      lead: text.resetLead,
+      action: text.reset,
+      connection,
+      run: () => void reset(),
+    })
+  }
 </script>
 
 <ReportPage
+  bind:this={report}
   page="slow"
   ask={() => bridge.call('figures.slowLog', { connectionId: connection.connectionId })}
   {read}
   {columns}
   sortedBy="time"
 >
-  {#snippet tools()}<Term term="slow-log" text={i18n.messages.figures.pages.slow} />{/snippet}
+  {#snippet tools({ nodeCount }, node)}
+    <Term term="slow-log" text={app.messages.figures.pages.slow} />
+    {#if !connection.readOnly}<button
+        type="button"
+        class="button"
+        data-testid="figures-reset"
+        onclick={() => askToReset(node, nodeCount)}
+      >
+        {text.reset}…
+      </button>{/if}
+  {/snippet}
   {#snippet remarks({ answers, nodeCount })}
     {#each nodesBy(answers, ({ threshold }) => threshold) as [threshold, nodes] (String(threshold))}
       {#if threshold !== undefined && threshold < 0}

@@ -48,6 +48,8 @@
     figure('inBytesPerS', text.in, formatByteRate, units.bytesPerS),
     figure('outBytesPerS', text.out, formatByteRate, units.bytesPerS),
     figure('evictionsPerS', text.headings.evictions, formatRate),
+    figure('keyCount', text.titles.keys, formatCount),
+    figure('expiriesPerS', text.headings.expiries, formatRate),
   ])
   const rowsAt = (round: KeptRound | undefined, nodes: readonly WatchedNode[]): Row[] =>
     nodes.map((watched) => ({ ...watched, atMs: round?.atMs, figures: metricsAt(round, formatAddress(watched.node)) }))

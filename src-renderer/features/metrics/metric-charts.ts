@@ -1,7 +1,8 @@
 import type { Measure } from './metric-rounds.ts'
 import { formatBytes, formatClock, formatCount, formatShare } from '../../../src-main/shared/format.ts'
 
-export type ChartId = 'ops' | 'memory' | 'clients' | 'hits' | 'lag' | 'cpu' | 'network' | 'evictions'
+export type ChartId =
+  'ops' | 'memory' | 'clients' | 'hits' | 'lag' | 'cpu' | 'network' | 'evictions' | 'keys' | 'expiries'
 
 export interface ChartKind extends Measure {
   readonly id: ChartId
@@ -27,6 +28,8 @@ export const CHARTS: readonly ChartKind[] = [
     format: formatByteRate,
   },
   { id: 'evictions', unit: 'count', leastTop: 4, of: ({ evictionsPerS }) => evictionsPerS, format: formatRate },
+  { id: 'keys', unit: 'count', leastTop: 4, of: ({ keyCount }) => keyCount, format: formatCount },
+  { id: 'expiries', unit: 'count', leastTop: 4, of: ({ expiriesPerS }) => expiriesPerS, format: formatRate },
 ]
 
 /** `0.5`, `12`, `1,200`. */

@@ -13,6 +13,7 @@ export const METRIC_PAGES = [
   'clients',
   'commands',
   'big',
+  'info',
   'differences',
   'pubsub',
   'monitor',
@@ -25,11 +26,21 @@ export class Metrics {
   page = $state<MetricPage>('charts')
   isSaving = $state(false)
   readonly #around: FeatureContext
+  #sampledIds: readonly string[] = []
   #charts: MetricCharts | undefined
   #endCharts: (() => void) | undefined
 
   constructor(around: FeatureContext) {
     this.#around = around
+  }
+
+  /** For an effect. The services sample a connection from the first question on, so the charts have a past when somebody needs them. */
+  sampleOpenConnections(): void {
+    const { connections, bridge } = this.#around
+    const openIds = connections.list.flatMap(({ connectionId, status }) => (status === 'open' ? [connectionId] : []))
+    for (const connectionId of openIds)
+      if (!this.#sampledIds.includes(connectionId)) void bridge.call('figures.glance', { connectionId })
+    this.#sampledIds = openIds
   }
 
   /** Only those of the last connection are kept, for the services have the history of all. */

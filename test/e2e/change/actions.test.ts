@@ -92,7 +92,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('what can be 
     await page.getByTestId('topology').getByTestId('actions').last().click()
     expect(await offered()).toBeGreaterThan(3)
     await page.getByTestId('topology-graph').click()
-    await page.keyboard.press('Control+3')
+    await page.keyboard.press('Control+6')
     const slot = await placeOfSlot(page, 9000)
     await page.mouse.click(slot.x, slot.y, { button: 'right' })
     expect(await offered()).toBeGreaterThan(3)

@@ -61,7 +61,7 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
   it('is paused at a safe point, is there after a reload, and goes on', async () => {
     await page.getByTestId('change-start').click()
     await page.getByTestId('change-dialog').waitFor({ state: 'hidden' })
-    await page.keyboard.press('Control+2')
+    await page.keyboard.press('Control+4')
     await page.getByTestId('change-slower').click()
     await until('clients are measured, and the pace is lower', async () =>
       /at most 2\).*clients wait/s.test(await page.getByTestId('change-figures').innerText()),

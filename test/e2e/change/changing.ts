@@ -62,7 +62,7 @@ export async function placeOfSlot(page: Page, slot: number): Promise<{ x: number
 /** Selects the first slots on the map and begins to drag them. */
 export async function pickUpFirstSlots(page: Page, count: number): Promise<void> {
   const moveTo = ({ x, y }: { x: number; y: number }): Promise<void> => page.mouse.move(x, y, { steps: 5 })
-  await page.keyboard.press('Control+3')
+  await page.keyboard.press('Control+6')
   await page.getByTestId('slot-map').click({ trial: true }) // This waits until the map stands still.
   await moveTo(await placeOfSlot(page, 0))
   await page.mouse.down()

@@ -12,6 +12,7 @@ import { IS_FULL } from '../../tools/support/tier.ts'
 import { seriousFindings } from '../accessible.ts'
 import { until } from '../waiting.ts'
 import { Workbench } from '../workbench.ts'
+import { showView } from '../../tools/support/views.ts'
 
 const LARGE: Look = { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' }
 const SMALL_DARK: Look = { width: 1024, height: 700, colorScheme: 'dark', locale: 'zh-CN' }
@@ -123,13 +124,13 @@ describe.skipIf(missing)('a cluster behind a proxy and two SSH servers', () => {
     await page.getByTestId('shell-command').getByText(String(nodes[2]!.port)).waitFor()
     expect((await paste(await shownIn(page), 'config get port')).stdout).toBe(`port\n${nodes[2]!.port}\n`)
 
-    await page.getByTestId('tab-lookup').click()
+    await showView(page, 'lookup')
     await page.getByTestId('lookup-input').fill('b')
     const lookup = page.locator('#view-panel')
     await lookup.getByTestId('shell-command').waitFor()
     expect((await paste(await shownIn(lookup))).stdout).toContain(`127.0.0.1:${nodes[0]!.port}`)
 
-    await page.getByTestId('tab-slots').click()
+    await showView(page, 'slots')
     await page.getByTestId('slot-find').fill('3300')
     await page.getByTestId('slot-go').click()
     await page.getByTestId('shell-command').getByText('GETKEYSINSLOT').waitFor()

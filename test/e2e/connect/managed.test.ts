@@ -57,7 +57,7 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isMissing('redis-server', WHAT))('a
       expect(await page.getByRole('menuitem', { disabled: true }).first().innerText()).toContain(name)
       await picture('menu')
       await page.keyboard.press('Escape')
-      await page.getByTestId('tab-figures').click()
+      await page.getByTestId('tab-metrics').click()
       await page.getByTestId('figures-page-monitor').click()
       expect(await page.getByTestId('monitor-barred').innerText()).toContain(name)
       expect(await page.getByTestId('monitor-start').isDisabled()).toBe(true)

@@ -6,6 +6,7 @@ import { seriousFindings } from '../accessible.ts'
 import { storyLooks } from '../story-looks.ts'
 import { WAIT } from '../waiting.ts'
 import { Workbench } from '../workbench.ts'
+import { showView } from '../../tools/support/views.ts'
 
 const INPUTS = join(import.meta.dirname, '../../unit/deploy/review/inputs')
 
@@ -28,7 +29,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the review in the page')).each(storyLooks('
         if (!isEnglish) expect(text).not.toMatch(/\b(the|is|and|of|line)\b/)
         return text
       }
-      await page.getByTestId('tab-deploy').click()
+      await showView(page, 'deploy')
       await page.getByTestId('deploy-page-review').click()
 
       expect(await shownFor('mount-from-wrong-folder', ['missing-mount', 'unused-file'])).toContain(

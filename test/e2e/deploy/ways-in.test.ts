@@ -12,6 +12,7 @@ import { seriousFindings } from '../accessible.ts'
 import { storyLooks } from '../story-looks.ts'
 import { WAIT } from '../waiting.ts'
 import { connectTo, startSandbox, Workbench } from '../workbench.ts'
+import { showView } from '../../tools/support/views.ts'
 
 const LOOKS = storyLooks('zh dark 1024')
 const HOSTILE_KEY = '<img src=x onerror=alert(1)>键'
@@ -56,7 +57,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the partitioning lab, the proxy and the exp
 
     it('an application is recorded, and another reaches the cluster as one server', { timeout: 180_000 }, async () => {
       const port = await freePortRow(8)
-      await page.getByTestId('tab-proxy').click()
+      await showView(page, 'proxy')
       await page.getByTestId('proxy-port').fill(String(port))
       await lookAt('proxy-form')
       await page.getByTestId('proxy-start').click()
@@ -97,7 +98,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the partitioning lab, the proxy and the exp
       'a fourth node moves three quarters of the keys under modulo, and a quarter under slots',
       { timeout: 120_000 },
       async () => {
-        await page.getByTestId('tab-lookup').click()
+        await showView(page, 'lookup')
         await page.getByTestId('lab-page-schemes').click()
         await page.getByTestId('schemes-add').click()
         await expect.poll(() => textOf('moved', 'scheme-modulo'), WAIT).toMatch(/^7[456]%$/)
@@ -140,7 +141,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the partitioning lab, the proxy and the exp
       { timeout: 120_000 },
       async () => {
         const preview = (): Promise<string> => page.getByTestId('deploy-preview').inputValue()
-        await page.getByTestId('tab-deploy').click()
+        await showView(page, 'deploy')
         await expect.poll(preview, WAIT).toContain('node-7005:')
         expect(await page.locator('[data-code=export-warnings]').innerText()).toContain(
           isEnglish ? 'All nodes are on one machine' : '所有节点都在一台机器上',
@@ -183,14 +184,14 @@ describe.skipIf(isMissing(CHROMIUM, 'the partitioning lab, the proxy and the exp
       },
     )
 
-    it('six tabs leave room for the marks of production and read-only', { timeout: 60_000 }, async () => {
+    it('the tabs leave room for the marks of production and read-only', { timeout: 60_000 }, async () => {
       await connectTo(page, ports[1]!, 'shop')
       if ((await page.getByTestId('read-only-switch').getAttribute('aria-pressed')) === 'false')
         await page.getByTestId('read-only-switch').click()
       await expect.poll(() => page.getByTestId('read-only-switch').getAttribute('aria-pressed'), WAIT).toBe('true')
       const [badge, tab] = [
         await page.getByTestId('environment-badge').boundingBox(),
-        await page.getByTestId('tab-drills').boundingBox(),
+        await page.getByTestId('tab-learn').boundingBox(),
       ]
       await screenshot(page, `ways-production-${look.width}-${look.colorScheme}-${look.locale.slice(0, 2)}`)
       expect(badge!.x).toBeGreaterThan(tab!.x + tab!.width)

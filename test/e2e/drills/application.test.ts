@@ -5,6 +5,7 @@ import { freePortRow } from '../../tools/support/free-ports.ts'
 import { isMissing, start } from '../../tools/support/program.ts'
 import { picturesOf } from '../pictures-of.ts'
 import { Workbench } from '../workbench.ts'
+import { showView } from '../../tools/support/views.ts'
 
 const APPLICATION = join(import.meta.dirname, '../../tools/fixtures/applications/node-redis.js')
 
@@ -14,7 +15,7 @@ describe.skipIf(isMissing(CHROMIUM, 'a drill against an application in the windo
     onTestFinished(() => workbench.close())
     const { page } = await workbench.visit({ width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' })
     const port = await freePortRow(7)
-    await page.getByTestId('tab-drills').click()
+    await showView(page, 'drills')
     await page.getByTestId('drill-guided').selectOption({ index: 1 })
     await page.getByTestId('drill-application').check()
     await page.getByTestId('drill-port').fill(String(port))

@@ -8,6 +8,7 @@ import { IS_FULL } from '../../tools/support/tier.ts'
 import { fromMenuOf, LOOK, lookAt } from './breaking.ts'
 import { until, WAIT } from '../waiting.ts'
 import { Workbench } from '../workbench.ts'
+import { showView } from '../../tools/support/views.ts'
 
 const BUILT_IN = ['lose-a-primary', 'primary-during-reshard', 'cut-the-minority', 'rolling-upgrade']
 const MARKS = ['suspected', 'failed', 'asked', 'voted', 'promoted', 'written']
@@ -37,7 +38,7 @@ const numberIn = async (locator: Locator): Promise<number> =>
 const figure = (id: string): Promise<number> => numberIn(page.getByTestId(`figure-${id}`).first())
 
 async function turnTo(name: string): Promise<void> {
-  await page.getByTestId('tab-drills').click()
+  await showView(page, 'drills')
   await page.getByTestId(`drills-page-${name}`).click()
 }
 

@@ -8,6 +8,7 @@ import { seriousFindings } from '../accessible.ts'
 import { storyLooks } from '../story-looks.ts'
 import { WAIT } from '../waiting.ts'
 import { connectTo, startSandbox, Workbench } from '../workbench.ts'
+import { showView } from '../../tools/support/views.ts'
 
 const LOOKS = storyLooks('zh dark 1024')
 const SCENARIO = readFileSync(
@@ -37,7 +38,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the gossip inspector in the page')).each(LO
     const clockS = async (): Promise<number> => parseFloat(await part('clock').innerText())
 
     async function openInspector(): Promise<void> {
-      await page.getByTestId('tab-drills').click()
+      await showView(page, 'drills')
       await page.getByTestId('drills-page-gossip').click()
     }
 
@@ -126,7 +127,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the gossip inspector in the page')).each(LO
       await part('play-large').click()
       await part('speed').selectOption('1')
       await expect.poll(() => playback('phase'), WAIT).toBe('faults')
-      await page.getByTestId('tab-lookup').click()
+      await showView(page, 'lookup')
       await openInspector()
       await expect.poll(() => playback('motion'), WAIT).toBe('paused')
       await part('speed').selectOption('max')
@@ -147,7 +148,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the gossip inspector in the page')).each(LO
       'a primary of a sandbox is killed: who knew it when, from whom, and by which packet',
       { timeout: 180_000 },
       async () => {
-        await page.getByTestId('tab-topology').click()
+        await showView(page, 'topology')
         const ports = await startSandbox(page)
         await openInspector()
         await part('type-pong').click()

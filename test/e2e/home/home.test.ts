@@ -33,7 +33,10 @@ const remembered = (name: string): Promise<string | null> =>
 /** Waits for a step of the tour, and for both controls that it points at. */
 async function untilStep(step: string): Promise<void> {
   await expect.poll(() => tour().getAttribute('data-step'), { ...WAIT, timeout: 75_000 }).toBe(step)
-  await page.locator(`[data-testid=tour-ring][data-around$=-${step}]`).first().waitFor()
+  await page
+    .locator(`[data-testid=tour-ring][data-around$=-${step.replace('figures', 'metrics')}]`)
+    .first()
+    .waitFor()
   await expect.poll(() => page.getByTestId('tour-ring').count(), WAIT).toBe(2)
 }
 
@@ -190,11 +193,11 @@ describe.skipIf(isMissing(CHROMIUM, 'Home, the settings, the tour and help in th
             ),
         )
         await page.keyboard.press('Control+/')
-        const tabs = await page.locator('[aria-controls=view-panel]').all()
-        expect(tabs).toHaveLength(8)
-        for (const tab of tabs.toReversed()) {
-          await page.keyboard.press(listed.get((await tab.innerText()).trim())!.replace('Ctrl ', 'Control+'))
-          await expect.poll(() => tab.getAttribute('aria-selected'), WAIT).toBe('true')
+        const numbered = [...listed].filter(([, keys]) => /^Ctrl \d$/.test(keys))
+        expect(numbered).toHaveLength(8)
+        for (const [name, keys] of numbered.toReversed()) {
+          await page.keyboard.press(keys.replace('Ctrl ', 'Control+'))
+          await expect.poll(() => page.locator('#view-panel').getAttribute('aria-label'), WAIT).toBe(name)
         }
         await page.waitForTimeout(2100) // Home asks every two seconds.
         expect([askedBefore > 0, glanceCount()]).toEqual([true, askedBefore])

@@ -9,6 +9,7 @@ import { isMissing } from '../../tools/support/program.ts'
 import { seriousFindings } from '../accessible.ts'
 import { until } from '../waiting.ts'
 import { openTerminalOn, startSandbox, type, Workbench } from '../workbench.ts'
+import { showView } from '../../tools/support/views.ts'
 
 /** What somebody learning Redis Cluster does with the page, by mouse, by keyboard, and in a small window. */
 describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real browser'))('somebody learning', () => {
@@ -58,7 +59,7 @@ describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real brows
   })
 
   it('asks for a slot that does not exist and is told so', async () => {
-    await page.getByTestId('tab-slots').click()
+    await showView(page, 'slots')
     for (const wrong of ['16384', '99999', '-1']) {
       await page.getByTestId('slot-find').fill(wrong)
       await page.getByTestId('slot-go').click()
@@ -74,7 +75,7 @@ describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real brows
     await page.goBack()
     await until(
       'the topology is back',
-      async () => (await page.getByTestId('tab-topology').getAttribute('aria-selected')) === 'true',
+      async () => (await page.getByTestId('view-topology').getAttribute('aria-pressed')) === 'true',
     )
     for (let times = 0; times < 3; times++) {
       await page.goBack().catch(() => undefined)
@@ -88,14 +89,14 @@ describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real brows
   it('reloads the page and finds terminals, output and place as they were', async () => {
     const before = await terminalText(page)
     const tabs = await page.locator('.tab-item').count()
-    await page.getByTestId('tab-slots').click()
+    await showView(page, 'slots')
     await page.reload()
     await page.getByTestId('slots').waitFor()
     await shows(before.split('\n').find((line) => line.includes('set a 1'))!)
     expect(await page.locator('.tab-item').count()).toBe(tabs)
     await type(page, 'get a')
     await shows('"1"')
-    await page.getByTestId('tab-topology').click()
+    await showView(page, 'topology')
   })
 
   it('is told what to open where the address lacks its token', async () => {

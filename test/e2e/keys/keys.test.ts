@@ -10,6 +10,7 @@ import { fromMenuOf } from '../drills/breaking.ts'
 import { storyLooks } from '../story-looks.ts'
 import { WAIT } from '../waiting.ts'
 import { startSandbox, Workbench } from '../workbench.ts'
+import { showView } from '../../tools/support/views.ts'
 
 const LOOKS = storyLooks('en light 1024')
 const MARKUP = '<img src=x onerror=alert(1)>键'
@@ -114,10 +115,9 @@ describe.skipIf(isMissing(CHROMIUM, 'the list of keys in the page')).each(LOOKS)
       await page.getByRole('button', { name: 'shop:队列' }).first().click()
       // The list still has the key that was found by its name, and must not open that one again.
       await expect.poll(() => page.getByTestId('value-panel').innerText(), WAIT).toContain('shop:队列')
-      await search('cart', 0)
+      await search('cart', 4)
+      expect(await page.getByTestId('keys-pattern').inputValue()).toBe('*cart*')
       await lookAt('no-name')
-      await page.getByTestId('keys-search-inside').click()
-      await untilFound(4)
       await search('', USER_COUNT + 7)
       await page.getByTestId('keys-type').selectOption('list')
       await expect.poll(labels, WAIT).toEqual(['shop:队列'])
@@ -202,7 +202,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the list of keys in the page')).each(LOOKS)
       const [victim] = cluster.nodes('master')
       await victim!.wait(1, 10_000)
       cluster.disconnect()
-      await page.getByTestId('tab-topology').click()
+      await showView(page, 'topology')
       await fromMenuOf(page, [victim!.options.port!], 'sandbox-kill')
       await page.getByTestId('tab-keys').click()
       await page.getByTestId('keys-refresh').click()

@@ -1,4 +1,5 @@
 import { statSync } from 'node:fs'
+import { gunzipSync, gzipSync } from 'node:zlib'
 import { Cluster } from 'ioredis'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -64,7 +65,7 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
           .evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth + 1).length),
       ).toBe(0)
       expect(await seriousFindings(page, part)).toEqual([])
-      expect(await page.locator(`${part} img`).count()).toBe(0)
+      expect(await page.locator(`${part} img:not(.cm-widgetBuffer)`).count()).toBe(0)
       expect(workbench.problems).toEqual([])
     }
 
@@ -95,7 +96,7 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       await shows('value-text', '"id": 12345678901234567890')
       await click('value-edit')
       const draft = page.getByTestId('value-draft')
-      await draft.fill((await draft.inputValue()).replace('new', 'paid'))
+      await draft.fill((await draft.innerText()).replace('new', 'paid'))
 
       await open('session:java')
       await shows('value-text', '"name": "张三"')
@@ -105,12 +106,12 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       await shows('value-text', '00000000  aced 0005')
 
       await open('order:1')
-      await expect.poll(() => draft.inputValue(), WAIT).toContain('paid')
+      await expect.poll(() => draft.innerText(), WAIT).toContain('paid')
       await page.locator('[data-testid=value-save]:enabled').waitFor()
       await client.set('order:1', '{"state":"cancelled"}', 'KEEPTTL')
       await page.getByTestId('value-save').dblclick({ delay: 200 })
       await shows('value-text', 'cancelled')
-      expect([await draft.inputValue(), await client.get('order:1')]).toEqual([
+      expect([await draft.innerText(), await client.get('order:1')]).toEqual([
         expect.stringContaining('paid'),
         '{"state":"cancelled"}',
       ])
@@ -164,11 +165,117 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       await lookAt('joined')
       await click('value-edit')
       const draft = page.getByTestId('value-draft')
-      await draft.fill((await draft.inputValue()).replace('"n":1', '"n":2'))
+      await draft.fill((await draft.innerText()).replace('"n":1', '"n":2'))
       await lookAt('draft')
       await click('value-save')
       await draft.waitFor({ state: 'detached' })
       expect(await client.get('joined')).toBe(stored.replace('"n":1', '"n":2'))
+    })
+
+    it('JSON of 1 MB is searched and edited, and keeps its escapes and its layout', { timeout: 90_000 }, async () => {
+      const rows = Array.from({ length: 22_000 }, (_, id) => `{"id":${id},"name":"\\u4e2d😀","state":"s${id}."}`)
+      const stored = `[${rows.join(',')}]`
+      await client.set('large:json', stored, 'EX', 3600)
+      await open('large:json')
+      await click('value-edit')
+      await page.getByTestId('value-draft').getByText('中').first().waitFor()
+      await page.keyboard.press('Control+f')
+      await page.keyboard.type('s21000.')
+      await page.keyboard.press('Enter')
+      await lookAt('editor')
+      expect(await page.locator('[name^=replace]:visible').count()).toBe(0)
+      await page.keyboard.press('Escape')
+      await page.keyboard.type('paid')
+      await page.keyboard.press('Control+Enter')
+      await page.getByTestId('value-draft').waitFor({ state: 'detached' })
+      expect((await client.get('large:json')) === stored.replace('s21000.', 'paid')).toBe(true)
+      expect(await client.ttl('large:json')).toBeGreaterThan(0)
+    })
+
+    it('a file is stored byte for byte, and a value in gzip stays in gzip', async () => {
+      const load = async (key: string, buffer: Buffer) => {
+        await open(key)
+        await click('value-edit')
+        await page.getByTestId('value-draft').waitFor()
+        const [chooser] = await Promise.all([page.waitForEvent('filechooser'), click('value-load')])
+        await chooser.setFiles({ name: 'value', mimeType: 'application/octet-stream', buffer })
+        await page.getByTestId('value-draft').getByText('loaded').waitFor()
+        await click('value-save')
+        await page.getByTestId('value-draft').waitFor({ state: 'detached' })
+        return client.getBuffer(key)
+      }
+      await Promise.all([
+        client.set('plain:1', 'old'),
+        client.set('plain:2', 'old'),
+        client.set('packed', gzipSync('{"a":1}')),
+      ])
+      const [windows, binary] = [Buffer.from('\ufeffloaded\r\n键\r\n'), Buffer.from('loaded\x00\xff\r', 'latin1')]
+      expect([await load('plain:1', windows), await load('plain:2', binary)]).toEqual([windows, binary])
+      expect(gunzipSync(await load('packed', Buffer.from('{"loaded":2}'))).toString()).toBe('{"loaded":2}')
+      for (const [at, file] of [binary, gzipSync(binary)].entries()) {
+        await client.set(`packed-${at}`, gzipSync('old'))
+        expect(gunzipSync(await load(`packed-${at}`, file))).toEqual(binary)
+      }
+    })
+
+    it('an edit that is still loading opens under no other field', async () => {
+      await client.hset('switches', 'alpha', 'on', 'beta', 'on')
+      await open('switches')
+      await page.getByText('alpha', { exact: true }).click()
+      await page.getByTestId('value-edit').waitFor()
+      await Promise.all(client.nodes('master').map((node) => node.call('client', 'pause', 2000)))
+      await click('value-edit')
+      await page.getByTestId('member-detail').getByRole('button').first().click()
+      await page.getByText('beta', { exact: true }).click()
+      await click('value-edit')
+      await page.getByTestId('value-draft').fill('off')
+      await click('value-save')
+      await page.getByTestId('value-draft').waitFor({ state: 'detached' })
+      expect(await client.hmget('switches', 'alpha', 'beta')).toEqual(['on', 'off'])
+    })
+
+    it('Delete means the key that was clicked, although the rows have moved', async () => {
+      await client.set('moved\\m', 1)
+      await page.getByTestId('keys-pattern').fill('moved\\')
+      await page.keyboard.press('Enter')
+      await page.getByTestId('key-row').filter({ hasText: 'moved' }).click()
+      await client.set('moved\\a', 1)
+      await page.getByTestId('keys-refresh').click()
+      await expect.poll(() => page.getByTestId('key-row').count(), WAIT).toBe(2)
+      await page.getByTestId('key-rows').press('Delete')
+      await submit()
+      expect([await client.exists('moved\\a'), await client.exists('moved\\m')]).toEqual([1, 0])
+    })
+
+    it('chosen keys are deleted, and no others; F2 renames one', async () => {
+      const names = Array.from({ length: 8 }, (_, at) => `pick-${at}`)
+      for (const name of names) await client.set(name, 1)
+      const row = (at: number) => page.getByTestId('key-row').filter({ hasText: names[at] })
+      const present = async () => (await Promise.all(names.map((name) => client.exists(name)))).join('')
+      await page.getByTestId('keys-pattern').fill('pick-')
+      await page.keyboard.press('Enter')
+      await row(7).waitFor()
+      await row(1).click()
+      await row(4).click({ modifiers: ['Shift'] })
+      await row(6).click({ modifiers: ['Control'] })
+      await lookAt('selected', '[data-testid=keys-selected]')
+      await page.keyboard.press('Delete')
+      expect(await page.getByTestId('keys-to-delete').locator('li').allInnerTexts()).toEqual(
+        [1, 2, 3, 4, 6].map((at) => names[at]),
+      )
+      await lookAt('delete-keys', '[data-testid=value-dialog]')
+      await submit()
+      expect([await present(), await page.getByTestId('keys-selected').count()]).toEqual(['10000101', 0])
+      await expect.poll(() => page.getByTestId('key-row').count(), WAIT).toBe(3)
+
+      await row(5).click()
+      await page.keyboard.press('F2')
+      await inDialog('name').fill('picked')
+      await submit()
+      await row(7).click({ button: 'right' })
+      await page.getByRole('menuitem', { name: /^(Delete|删除)…/ }).click()
+      await submit()
+      expect([await present(), await client.get('picked')]).toEqual(['10000000', '1'])
     })
 
     it('a name that looks like a pattern is offered', async () => {
@@ -220,6 +327,7 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       await shows('value-text', 'a\nb')
       await lookAt('member')
       await click('value-edit')
+      await page.locator('[data-testid=value-draft]:focus').waitFor()
       await page.keyboard.type('first\n')
       await page.keyboard.press('Control+Enter')
       await expect.poll(() => client.hget(HOSTILE, 'lines'), WAIT).toBe('first\r\na\r\nb\r\n')
@@ -270,9 +378,9 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
     })
 
     it.runIf(IS_FULL).each([
-      ['json', JSON.stringify(Array.from({ length: 700 }, (_, id) => ({ id, name: `第 ${id} 个，共 700 个` })))],
-      ['line', 'word 键'.repeat(4096)],
-      ['bytes', Buffer.alloc(32 * 1024, 0xfe)],
+      ['json', JSON.stringify(Array.from({ length: 160_000 }, (_, id) => ({ id, name: `第 ${id} 个，共 700 个` })))],
+      ['line', 'word 键'.repeat(1024 * 1024)],
+      ['bytes', Buffer.alloc(1024 * 1024, 0xfe)],
     ])('the longest %s that can be edited takes no task of 100 ms', async (name, value) => {
       await client.set(name, value)
       const longestMs = await longestTaskMs(async () => {

@@ -38,7 +38,7 @@ describe.skipIf(isMissing(CHROMIUM, 'pub/sub and MONITOR in the page')).each(sto
       'messages show as text, a gap as a line, and a flood only draws the rows in sight',
       { timeout: 180_000 },
       async () => {
-        await page.getByTestId('tab-figures').click()
+        await page.getByTestId('tab-metrics').click()
         await page.getByTestId('figures-page-pubsub').click()
         for (const [kind, name] of [
           ['pattern', 'news.*'],
@@ -97,7 +97,7 @@ describe.skipIf(isMissing(CHROMIUM, 'pub/sub and MONITOR in the page')).each(sto
         const monitorCount = async (): Promise<number> =>
           (await Promise.all(client.nodes().map((node) => node.client('LIST')))).join('').split('flags=O').length - 1
         await connectTo(page, ports[1]!, 'shop')
-        await page.getByTestId('tab-figures').click()
+        await page.getByTestId('tab-metrics').click()
         await page.getByTestId('figures-page-monitor').click()
         await page.getByTestId('monitor-duration').selectOption('300')
         expect(await textOf('monitor-cost')).toMatch(/halve|减半/)

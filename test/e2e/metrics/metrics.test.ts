@@ -28,7 +28,7 @@ describe.skipIf(isMissing(CHROMIUM, 'figures in the page')).each(LOOKS)(
       page = (await workbench.visit(look)).page
       ports = await startSandbox(page)
       nodes = ports.map((port) => new Redis({ port, host: '127.0.0.1', connectionName: FORMULA, retryStrategy: null }))
-      await page.getByTestId('tab-figures').click()
+      await page.getByTestId('tab-metrics').click()
     }, 120_000)
     afterAll(async () => {
       for (const node of nodes) node.disconnect()
@@ -107,7 +107,7 @@ describe.skipIf(isMissing(CHROMIUM, 'figures in the page')).each(LOOKS)(
       expect([
         await page.getByTestId('chart-cursor').count(),
         (await page.getByTestId('chart-read-out').innerText()).match(/127\.0\.0\.1/g)?.length,
-      ]).toEqual([8, 6])
+      ]).toEqual([10, 6])
       await lookAt('charts')
       await page.getByTestId('figures-slider').hover()
       const newest = await page.getByTestId('figures-moment').innerText()
@@ -124,6 +124,40 @@ describe.skipIf(isMissing(CHROMIUM, 'figures in the page')).each(LOOKS)(
       await rowOf(ports[0]!).getByRole('checkbox').check()
       await page.getByTestId('figures-role-all').click()
       await page.getByTestId('figures-pause').click()
+    })
+
+    it('INFO is searched, a slow log is reset and a client is killed', { timeout: 120_000 }, async () => {
+      await open('info')
+      await page.getByTestId('figures-filter').fill('tcp_port')
+      await expect
+        .poll(() => rows().locator('[data-column=value]').allInnerTexts(), WAIT)
+        .toEqual(expect.arrayContaining(ports.map(String)))
+      await lookAt('info')
+
+      for (const node of nodes.slice(0, 2)) {
+        await node.config('SET', 'slowlog-log-slower-than', '0')
+        await node.config('SET', 'slowlog-log-slower-than', '10000000')
+      }
+      await open('slow')
+      await page.getByTestId('figures-node').selectOption(`127.0.0.1:${ports[0]}`)
+      await page.getByTestId('figures-reset').click()
+      await lookAt('reset')
+      await page.getByTestId('confirm-confirm').click()
+      await expect.poll(() => nodes[0].slowlog('LEN'), WAIT).toBe(0)
+      expect(await nodes[1].slowlog('LEN')).toBeGreaterThan(0)
+      for (const node of nodes.slice(0, 2)) await node.config('SET', 'slowlog-log-slower-than', '10000')
+      await nodes[1].slowlog('RESET')
+
+      const victim = new Redis({ port: ports[2], connectionName: 'victim', retryStrategy: null })
+      await victim.ping()
+      await open('clients')
+      await page.getByTestId('figures-filter').fill('victim')
+      await page.getByTestId('figures-kill').click()
+      await lookAt('kill')
+      await page.getByTestId('confirm-confirm').click()
+      await expect.poll(() => victim.status, WAIT).toBe('end')
+      await expect.poll(() => rows().count(), WAIT).toBe(0)
+      expect(await nodes[2].ping()).toBe('PONG')
     })
 
     it(

@@ -6,6 +6,7 @@ import { isMissing } from '../../tools/support/program.ts'
 import { picturesOf } from '../pictures-of.ts'
 import { WAIT } from '../waiting.ts'
 import { startSandbox, Workbench } from '../workbench.ts'
+import { showView } from '../../tools/support/views.ts'
 
 it.skipIf(isMissing(CHROMIUM, 'the report of a proxy in the page'))(
   'the report of a proxy names a failover, and a client that needed too much memory',
@@ -15,7 +16,7 @@ it.skipIf(isMissing(CHROMIUM, 'the report of a proxy in the page'))(
     onTestFinished(() => workbench.close())
     const { page } = await workbench.visit({ locale: 'en-US', colorScheme: 'light', width: 1440, height: 900 })
     const [ports, port] = [await startSandbox(page), await freePortRow(8)]
-    await page.getByTestId('tab-proxy').click()
+    await showView(page, 'proxy')
     await page.getByTestId('proxy-port').fill(String(port))
     await page.getByTestId('proxy-memory').fill('32')
     await picturesOf(page, 'proxy-memory')

@@ -101,7 +101,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('the first vi
   })
 
   it('looks keys up', async () => {
-    await page.keyboard.press('Control+2')
+    await page.keyboard.press('Control+4')
     const input = page.getByTestId('lookup-input')
     await input.fill('key:test:1\nkey:test:2\n{user1000}.following\n{user1000}.followers')
     const expected = {

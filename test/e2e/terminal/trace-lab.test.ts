@@ -24,7 +24,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the key-slot lab in a real browser'))('the 
   afterAll(() => workbench?.close())
 
   it('shows a key’s CRC16 byte by byte', async () => {
-    await page.keyboard.press('Control+2')
+    await page.keyboard.press('Control+4')
     await page.getByTestId('lookup-input').fill('{user1000}.following')
     await page.getByTestId('lookup-steps').click()
     const steps = page.getByTestId('crc-steps')

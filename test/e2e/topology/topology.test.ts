@@ -9,6 +9,7 @@ import { stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { seriousFindings } from '../accessible.ts'
 import { until } from '../waiting.ts'
 import { startSandbox, Workbench } from '../workbench.ts'
+import { showView } from '../../tools/support/views.ts'
 
 const noBrowser = isMissing(CHROMIUM, 'topology, views and slot map in a real browser')
 const kind = isMissing('redis-server', 'the failover of real servers, watched') ? 'slotscope' : 'redis-server'
@@ -143,7 +144,7 @@ describe.skipIf(noBrowser)('the slot map', () => {
     await cluster.set('{hot}:\u202e<b>\u0007', 'hostile')
     for (let i = 0; i < 120; i++) await cluster.set(`{hot}:${i}`, 'y')
     cluster.disconnect()
-    await page.getByTestId('tab-slots').click()
+    await showView(page, 'slots')
   })
   afterAll(() => workbench?.close())
 
@@ -193,7 +194,7 @@ describe.skipIf(noBrowser)('the slot map', () => {
       (socket) => socket.on('framesent', ({ payload }) => frames.push(String(payload))),
     )
     await other.locator('[data-testid^=node-health-]').nth(5).waitFor()
-    for (const show of ['topology-views', 'topology-history', 'tab-slots']) {
+    for (const show of ['topology-views', 'topology-history', 'view-slots']) {
       await other.getByTestId(show).click()
       await other.waitForTimeout(500)
       const startedAtMs = performance.now()

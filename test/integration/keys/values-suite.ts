@@ -286,7 +286,7 @@ export function describeValues(ground: () => ValueGround, hasFieldExpiry: boolea
     })
 
     it('caps long strings and members', async () => {
-      const long = `${'键'.repeat(2_000_000)}end`
+      const long = `${'键'.repeat(3_000_000)}end`
       await Promise.all([
         client.set('long', long),
         client.hset('wide', 'long', long, 'short', 'x'),
@@ -297,7 +297,7 @@ export function describeValues(ground: () => ValueGround, hasFieldExpiry: boolea
         (await allRows('wide', 'hash')).map(({ sizeBytes, preview }) => [sizeBytes, preview.length]).sort(),
       ).toEqual([
         [1, 1],
-        [6_000_003, 67],
+        [9_000_003, 67],
       ])
       expect((await allRows('names', 'set')).map(({ place }) => place)).toEqual([undefined])
       expect((await open('log', { type: 'stream', id: '1-1', fieldIndex: 1 })).text).toBe('x')
@@ -307,8 +307,8 @@ export function describeValues(ground: () => ValueGround, hasFieldExpiry: boolea
       ] as const) {
         const first = await open(key, place)
         expect([first.sizeBytes, first.partCount, first.text.length, first.editable]).toEqual([
-          6_000_003,
-          46,
+          9_000_003,
+          69,
           43_691,
           undefined,
         ])
@@ -319,14 +319,14 @@ export function describeValues(ground: () => ValueGround, hasFieldExpiry: boolea
           format: 'text',
           part: 1000,
         }))!
-        expect([last.part, /^键+end$/.test(last.text)]).toEqual([45, true])
+        expect([last.part, /^键+end$/.test(last.text)]).toEqual([68, true])
         await expect(edit(key, { kind: 'change', place, version: first.version, value: text('') })).rejects.toThrow(
           'read whole',
         )
       }
       expect(
-        await ground().page.value('values.piece', { connectionId, key: 'long', place: STRING, startByte: 6_000_000 }),
-      ).toMatchObject({ base64: btoa('end'), sizeBytes: 6_000_003 })
+        await ground().page.value('values.piece', { connectionId, key: 'long', place: STRING, startByte: 9_000_000 }),
+      ).toMatchObject({ base64: btoa('end'), sizeBytes: 9_000_003 })
       expect(await remove('wide', { type: 'hash', name: 'long' })).toBe('done')
     })
 

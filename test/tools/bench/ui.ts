@@ -13,6 +13,7 @@ import { until } from '../support/until.ts'
 import { median } from './redis-benchmark.ts'
 import { keepTable } from './results.ts'
 import { ToldCluster } from './told-cluster.ts'
+import { showView } from '../support/views.ts'
 
 const RENDERER = fileURLToPath(new URL('../../../out/renderer/', import.meta.url))
 const NODES = 1000
@@ -51,7 +52,7 @@ export async function ui(): Promise<void> {
     await page.getByTestId('topology-views').click()
     const views = await updateCosts(page, cluster)
     await screenshot(page, 'thousand-views')
-    await page.getByTestId('tab-slots').click()
+    await showView(page, 'slots')
     const slots = await updateCosts(page, cluster)
     await screenshot(page, 'thousand-slots')
     const milliseconds = (value: number): string => `${value.toFixed(0)} ms`

@@ -5,6 +5,7 @@ import { connectTo, showDock, type } from '../../e2e/workbench.ts'
 import { CONTEXT, KubeLab } from '../../integration/kubernetes/kube-lab.ts'
 import { terminalText } from '../support/browser.ts'
 import { until } from '../support/until.ts'
+import { showView } from '../support/views.ts'
 
 export const FIRST_PORT = 7000
 const PROXY_PORT = 6400
@@ -115,7 +116,7 @@ async function openValue(page: Page): Promise<void> {
 
 async function chartLoad(page: Page): Promise<void> {
   await ask(page, '1000000 incr visits', '(integer)')
-  await click(page, 'tab-figures')
+  await click(page, 'tab-metrics')
   await hidePanels(page)
   await sleep(CHART_MS)
 }
@@ -126,7 +127,7 @@ async function diagnoseExample(page: Page): Promise<void> {
 }
 
 async function scoreDrill(page: Page): Promise<void> {
-  await click(page, 'tab-drills')
+  await showView(page, 'drills')
   await hidePanels(page)
   await click(page, 'drill-choice-lose-a-primary', 'run-start', 'drill-act')
   await page.getByTestId('drill-check').and(page.locator('[data-status=met]')).nth(1).waitFor()
@@ -136,7 +137,7 @@ async function scoreDrill(page: Page): Promise<void> {
 }
 
 async function recordApplication(page: Page): Promise<void> {
-  await click(page, 'tab-proxy')
+  await showView(page, 'proxy')
   await hidePanels(page)
   await page.getByTestId('proxy-port').fill(String(PROXY_PORT))
   await click(page, 'proxy-start')
@@ -149,7 +150,7 @@ async function recordApplication(page: Page): Promise<void> {
 }
 
 async function previewExport(page: Page): Promise<void> {
-  await click(page, 'tab-deploy')
+  await showView(page, 'deploy')
   await hidePanels(page)
   await until('the files are shown', async () => (await page.getByTestId('deploy-preview').inputValue()) !== '')
   await page.getByTestId('deploy-folder').fill('~/shop')

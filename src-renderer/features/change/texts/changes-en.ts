@@ -117,7 +117,7 @@ export const changesEn = {
       fromAll: 'All others, in equal shares',
       to: 'To',
       by: 'Even out',
-      bys: { slots: 'Slots', keys: 'Keys', memory: 'Memory', cpu: 'Processor time' },
+      bys: { slots: 'Slots', keys: 'Keys', memory: 'Memory', cpu: 'CPU time' },
       threshold: 'Leave differences of up to',
       percent: '%',
       useEmpty: 'Also use primaries without slots',

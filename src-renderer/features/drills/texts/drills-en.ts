@@ -162,7 +162,7 @@ export const drillsEn = {
       failed: 'Failed',
       failedButKept: 'Failed, but kept',
       failedHint:
-        'The chart shows the shard that was hit; the figures count all shards. A failed write was refused, not answered or not confirmed, so its writer knows. It may be there all the same.',
+        'The chart shows the shard that was hit; the numbers count all shards. A failed write was refused, not answered or not confirmed, so its writer knows. It may be there all the same.',
       chart: 'Writes to the shard that was hit, over the time since the fault',
       moments: {
         slowed: 'link slowed',
@@ -225,7 +225,7 @@ export const drillsEn = {
       someWrong: (count: string) => `Keys that don’t have the value that the client was last told: ${count}`,
       redirects:
         'ASK sends one command to the target while its slot is on the way. MOVED says that the slot has a new owner for good; a client that learns nothing from it pays a second hop for ever.',
-      whileMoving: 'The figures are those while slots move.',
+      whileMoving: 'The numbers are those while slots move.',
     },
   },
 }

@@ -84,7 +84,7 @@ const tour = {
       says: 'One list covers all primaries, in folders. The sample keys in “tour” have different types: open one to read or edit it.',
     },
     figures: {
-      title: 'Figures, node by node',
+      title: 'Metrics, node by node',
       says: 'Operations, memory, clients and lag, each with its node and its history. The other pages have the slow log, what differs between nodes, and more.',
     },
     drills: {
@@ -146,6 +146,9 @@ const shortcuts = {
     moveKey: 'Move',
     fold: 'Open, close a folder',
     openKey: 'Open a key',
+    selectKeys: 'Select keys',
+    renameKey: 'Rename a key',
+    deleteKeys: 'Delete keys',
     tourSteps: 'Back, next',
     leaveTour: 'Leave',
   },

@@ -1,9 +1,14 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
   import type { OpenedValue } from '../../../../src-main/contract/values.ts'
+  import { MAX_EDITED_BYTES } from '../../../../src-main/shared/value-limits.ts'
   import CopyButton from '../../../ui/CopyButton.svelte'
+  import type { CodeEditor } from '../../../ui/editor/code-editor.ts'
+  import Icon from '../../../ui/Icon.svelte'
+  import { receiveText, sendFile } from './editor-transfer.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import type { OpenKey } from './open-key.svelte.ts'
-  import { type EditResult, getValues } from './values.svelte.ts'
+  import { type EditResult, getValues, isUnchanged } from './values.svelte.ts'
   import WritesTo from '../WritesTo.svelte'
   import LongText from './LongText.svelte'
 
@@ -23,26 +28,26 @@
   const rival = $derived(current && current.version !== draft?.version ? current : undefined)
   let result = $state.raw<EditResult>()
   let isBusy = $state(false)
+  let editor = $state.raw<CodeEditor>()
+  let picker = $state<HTMLInputElement>()
+  /** A file gets an editor of its own, since it may have another format. */
+  let loadCount = $state(0)
   const isExplained = $derived(
     (result?.outcome === 'changed' && rival !== undefined) || (result?.outcome === 'gone' && current === null),
   )
   const problem = $derived(isExplained ? undefined : values.problemOf(result))
-  const isRivalCapped = $derived(rival !== undefined && rival.partCount > 1 && rival.editable === undefined)
+  const isRivalCapped = $derived(rival !== undefined && rival.partCount > 1 && !rival.canBeEdited)
   const canSave = $derived(!isBusy && !isReadOnly && current !== null && !isRivalCapped)
 
   async function save() {
     if (draft === undefined || !canSave) return
-    const { place, version, original, text } = draft
-    if (text === original.text && rival === undefined) return void (open.draft = undefined)
+    if (isUnchanged(draft) && rival === undefined) return void (open.draft = undefined)
     isBusy = true
     const [key, saved] = [open, onsaved]
-    result = await key.edit(
-      { kind: 'change', place, version: rival?.version ?? version, value: { ...original, text } },
-      () => {
-        key.draft = undefined
-        saved?.()
-      },
-    )
+    result = await key.save(draft, rival?.version ?? draft.version, () => {
+      key.draft = undefined
+      saved?.()
+    })
     isBusy = false
   }
 
@@ -51,16 +56,89 @@
     if (event.detail <= 1) void save()
   }
 
-  function saveOnEnter(event: KeyboardEvent) {
-    if (event.key === 'Enter' && (event.ctrlKey || event.metaKey) && rival === undefined) void save()
+  async function load(file: File | undefined) {
+    if (file === undefined) return
+    if (file.size > MAX_EDITED_BYTES) return void (result = { outcome: 'refused', message: words.tooLongToEdit })
+    const [key, { bridge }, isGzip] = [open, values.around, draft?.form.isGzip === true]
+    isBusy = true
+    const sent = await sendFile(bridge, file)
+    const read = sent.ok ? await bridge.call('values.readFile', { transfer: sent.value, isGzip }) : sent
+    const text = read.ok ? await receiveText(bridge, read.value.transfer) : read
+    isBusy = false
+    result = text.ok ? undefined : { outcome: 'refused', message: text.message }
+    if (!read.ok || !text.ok || key.draft === undefined) return
+    key.draft = { ...key.draft, form: read.value.form, original: undefined, text: text.value }
+    loadCount++
   }
+
+  function showEditor(host: HTMLElement) {
+    const key = open
+    let isOver = false
+    void import('../../../ui/editor/code-editor.ts').then(({ CodeEditor }) => {
+      if (isOver || key.draft === undefined) return
+      editor = new CodeEditor(host, {
+        text: key.draft.text,
+        isJson: key.draft.form.as === 'json',
+        label: words.value,
+        testId: 'value-draft',
+        phrases: words.editorPhrases,
+        onchange: (text) => (key.draft &&= { ...key.draft, text }),
+        onsubmit: () => void (rival === undefined && save()),
+      })
+      if (document.activeElement === document.body) editor.focus()
+    })
+    return () => {
+      isOver = true
+      untrack(() => editor)?.destroy()
+      editor = undefined
+    }
+  }
+
+  $effect(() => {
+    if (editor !== undefined) editor.isLocked = isBusy
+  })
 </script>
 
 {#if draft}
   <div class="value-bar">
-    <strong class="rest truncate">{words.draft(words.formats[draft.original.as])}</strong>
-    <CopyButton text={() => draft.text} label={words.copyDraft} />
-    <button type="button" class="button" data-testid="value-discard" onclick={() => (open.draft = undefined)}>
+    <strong class="rest truncate">
+      {words.draft(`${draft.form.isGzip ? 'gzip › ' : ''}${words.formats[draft.form.as]}`)}
+    </strong>
+    <button
+      type="button"
+      class="icon-button"
+      aria-label={words.findInText}
+      title={words.findInText}
+      data-testid="value-find"
+      onclick={() => editor?.openSearch()}
+    >
+      <Icon name="search" size={14} />
+    </button>
+    <button
+      type="button"
+      class="icon-button"
+      aria-label={words.loadFile}
+      title={words.loadFile}
+      disabled={isBusy}
+      data-testid="value-load"
+      onclick={() => picker?.click()}
+    >
+      <Icon name="folder" size={14} />
+    </button>
+    <input
+      type="file"
+      hidden
+      bind:this={picker}
+      onchange={({ currentTarget }) => void load(currentTarget.files?.[0]).finally(() => (currentTarget.value = ''))}
+    />
+    <CopyButton text={() => draft.text.toString()} label={words.copyDraft} />
+    <button
+      type="button"
+      class="button"
+      disabled={isBusy}
+      data-testid="value-discard"
+      onclick={() => (open.draft = undefined)}
+    >
       {words.discard}
     </button>
     <button type="button" class="button primary" disabled={!canSave} data-testid="value-save" onclick={saveOnClick}>
@@ -70,19 +148,7 @@
   <WritesTo key={open.address.key} />
   {#if problem}<p class="value-note bad" role="alert" data-testid="value-edit-problem">{problem}</p>{/if}
   {#if current === null}<p class="value-note" role="alert" data-testid="value-stranded">{words.stranded}</p>{/if}
-  <textarea
-    class="input mono"
-    aria-label={words.value}
-    spellcheck="false"
-    readonly={isBusy}
-    data-testid="value-draft"
-    value={draft.text}
-    oninput={(event) => (open.draft = { ...draft, text: event.currentTarget.value })}
-    onkeydown={saveOnEnter}
-    {@attach (area) => {
-      area.setSelectionRange(0, 0)
-      if (document.activeElement === document.body) area.focus()
-    }}></textarea>
+  {#key loadCount}<div class="editor mono" data-editor {@attach showEditor}></div>{/key}
   {#if rival}
     <p class="value-note" role="alert" data-testid="value-conflict">
       {draft.place.type === 'list' ? words.conflictInList : words.conflict}{isRivalCapped
@@ -90,23 +156,24 @@
         : ''}
     </p>
     <LongText text={rival.text} label={words.now} />
-  {:else if draft.original.as === 'exact' || draft.original.oneLine}
-    <p class="value-faint hint">{draft.original.oneLine ? words.oneLineHint : words.exactHint}</p>
+  {:else if draft.form.as === 'exact' || draft.form.oneLine}
+    <p class="value-faint hint">{draft.form.oneLine ? words.oneLineHint : words.exactHint}</p>
   {/if}
 {/if}
 
 <style>
-  textarea {
+  .editor {
     flex: 1;
-    width: auto;
     min-height: 60px;
     margin: 0 var(--space-3) var(--space-2);
-    resize: none;
-    /* A long text is laid out again if a scroll bar appears, or if the size of the field depends on it. */
-    overflow-y: scroll;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-small);
     contain: strict;
-    font-variant: none;
-    text-rendering: optimizeSpeed;
+  }
+
+  .editor:focus-within {
+    outline: 2px solid var(--focus);
+    outline-offset: -1px;
   }
 
   .hint {

@@ -40,6 +40,13 @@
     return () => clearInterval(timer)
   })
 
+  $effect(() => {
+    const { wanted } = keys
+    if (wanted === undefined || head === undefined) return
+    keys.wanted = undefined
+    if (wanted.name === name && !isLocked) ask(wanted.what)
+  })
+
   function ask(what: typeof asked) {
     newName = name
     asked = what

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
-  import type { Edit } from '../../../../src-main/contract/values.ts'
   import EmptyState from '../../../ui/EmptyState.svelte'
   import Failure from '../../../ui/Failure.svelte'
   import JobProgress from '../../../ui/JobProgress.svelte'
@@ -9,7 +8,7 @@
   import { formatBytes } from '../../../../src-main/shared/format.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { getKeys } from '../keys.svelte.ts'
-  import { OpenKey } from './open-key.svelte.ts'
+  import { type Done, OpenKey } from './open-key.svelte.ts'
   import { getKeyspace } from '../keyspace-context.ts'
   import Collection from './Collection.svelte'
   import DraftEditor from './DraftEditor.svelte'
@@ -41,7 +40,7 @@
   )
   let isShown = true
 
-  function edited(edit: Edit, isGone: boolean) {
+  function edited(edit: Done, isGone: boolean) {
     // The list would take the news for that of the key that is open by now.
     if (!isShown) keys.outdate()
     else if (edit.kind === 'rename') onrenamed(edit.to)

@@ -1,6 +1,7 @@
 <script lang="ts">
-  import { type Snippet, untrack } from 'svelte'
+  import { onDestroy, type Snippet, untrack } from 'svelte'
   import type { FormatChoice, OpenedValue, Place } from '../../../../src-main/contract/values.ts'
+  import { MAX_EDITED_BYTES } from '../../../../src-main/shared/value-limits.ts'
   import CopyButton from '../../../ui/CopyButton.svelte'
   import Failure from '../../../ui/Failure.svelte'
   import Icon from '../../../ui/Icon.svelte'
@@ -8,6 +9,7 @@
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { Latest, type OpenKey } from './open-key.svelte.ts'
   import DraftEditor from './DraftEditor.svelte'
+  import { bytesOfBase64 } from './editor-transfer.ts'
   import LongText from './LongText.svelte'
   import { getValues } from './values.svelte.ts'
 
@@ -30,13 +32,14 @@
   let part = $state(0)
   let editButton = $state<HTMLButtonElement>()
   let wantsFocus = false
+  let isFetching = $state(false)
+  let isClosed = false
+  onDestroy(() => (isClosed = true))
   const found = $derived(opened?.formats.map((each) => words.formats[each]).join(' › ') ?? '')
   const whyNotEditable = $derived.by(() => {
     if (isReadOnly) return i18n.messages.errors.READ_ONLY
-    if (!opened || opened.editable) return undefined
-    if (opened.formats.length > 1 || !['text', 'exact', 'json'].includes(opened.formats[0]!))
-      return words.formatReadOnly
-    return opened.isTooLongToEdit ? words.tooLongToEdit : words.hasHidden
+    if (!opened || opened.canBeEdited) return undefined
+    return opened.version === '' || opened.sizeBytes > MAX_EDITED_BYTES ? words.tooLongToEdit : words.formatReadOnly
   })
 
   $effect(() => {
@@ -57,14 +60,18 @@
   }
 
   function textOf(base64: string): string {
-    return new TextDecoder('utf-8', { ignoreBOM: true }).decode(
-      Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0)),
-    )
+    return new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytesOfBase64(base64))
   }
 
-  function edit() {
-    if (opened?.editable)
-      open.draft = { place, version: opened.version, original: opened.editable, text: opened.editable.text }
+  async function edit(shown: OpenedValue) {
+    if (isFetching) return
+    isFetching = true
+    const [key, from] = [open, place]
+    const isStillShown = () => !isClosed && open === key && JSON.stringify(place) === JSON.stringify(from)
+    const failure = await key.beginDraft(from, shown, isStillShown).finally(() => (isFetching = false))
+    if (failure !== undefined) values.around.notices.fail(failure)
+    // A value that has changed since it was shown is no conflict: the draft has the new one.
+    else if (key.draft?.version !== shown.version) void key.refresh()
   }
 </script>
 
@@ -120,10 +127,11 @@
         disabled={whyNotEditable !== undefined}
         title={whyNotEditable}
         data-testid="value-edit"
-        onclick={edit}
+        aria-busy={isFetching}
+        onclick={() => edit(opened)}
         bind:this={editButton}
       >
-        {words.edit}
+        {isFetching ? words.loading : words.edit}
       </button>{/if}
   </div>
   {#if opened.problem}<p class="value-note" role="status" data-testid="value-problem">
@@ -132,7 +140,7 @@
   {#key opened.part}<LongText text={opened.text} label={words.value} isWrapped={opened.formats[0] !== 'hex'} />{/key}
   {#if opened.partCount > 1}
     <div class="value-bar foot" data-testid="value-parts">
-      <span class="rest value-faint">{opened.editable ? words.inParts : words.capped}</span>
+      <span class="rest value-faint">{opened.canBeEdited ? words.inParts : words.capped}</span>
       <button
         type="button"
         class="icon-button back"

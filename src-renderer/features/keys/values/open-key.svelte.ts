@@ -1,7 +1,11 @@
 import type { ErrorCode, Result } from '../../../../src-main/contract/errors.ts'
-import type { Edit, KeyHead } from '../../../../src-main/contract/values.ts'
+import type { Edit, KeyHead, OpenedValue, Place, TypedForm } from '../../../../src-main/contract/values.ts'
 import type { Message } from '../../../../src-main/shared/message.ts'
-import type { Draft, EditResult, KeyAddress, Values } from './values.svelte.ts'
+import { receiveText } from './editor-transfer.ts'
+import { type Draft, type EditResult, isUnchanged, type KeyAddress, type Values } from './values.svelte.ts'
+
+/** What the list of keys has to know of an edit. */
+export type Done = Extract<Edit, { kind: 'rename' }> | { readonly kind: Exclude<Edit['kind'], 'rename'> }
 
 /** The answer to the latest of several calls. */
 export class Latest<T> {
@@ -38,9 +42,9 @@ export class OpenKey {
   /** By `performance.now()`. */
   readAtMs = $state(0)
   readonly #values: Values
-  readonly #onEdited: (edit: Edit, isGone: boolean) => void
+  readonly #onEdited: (edit: Done, isGone: boolean) => void
 
-  constructor(values: Values, address: KeyAddress, onEdited: (edit: Edit, isGone: boolean) => void) {
+  constructor(values: Values, address: KeyAddress, onEdited: (edit: Done, isGone: boolean) => void) {
     this.#values = values
     this.address = address
     this.#onEdited = onEdited
@@ -60,21 +64,52 @@ export class OpenKey {
     this.revision++
   }
 
+  /** Fetches all of a value into a new draft, unless the user has gone on to another one. @returns what has kept it from that */
+  async beginDraft(
+    place: Place,
+    { formats }: OpenedValue,
+    isStillShown: () => boolean,
+  ): Promise<Extract<Result<unknown>, { ok: false }> | undefined> {
+    const { bridge } = this.#values.around
+    const as = formats.at(-1) as TypedForm['as']
+    const begun = await bridge.call('values.beginEdit', { ...this.address, place, as, isGzip: formats[0] === 'gzip' })
+    if (!begun.ok) return begun
+    if (begun.value === null) return void (await this.refresh())
+    const { version, form, transfer } = begun.value
+    const text = await receiveText(bridge, transfer)
+    if (!text.ok) return text
+    if (isStillShown()) this.draft = { place, version, form, original: text.value, text: text.value }
+    return undefined
+  }
+
   /** @param onDone runs before the key is read again */
   async edit(edit: Edit, onDone: () => void = () => undefined): Promise<EditResult> {
-    const result = await this.#values.edit(this.address, edit)
+    return this.#after(edit, await this.#values.edit(this.address, edit), onDone)
+  }
+
+  /** The same for a draft, which replaces the value of that version. */
+  async save(draft: Draft, version: string, onDone: () => void): Promise<EditResult> {
+    return this.#after({ kind: 'change' }, await this.#values.save(this.address, draft, version), onDone)
+  }
+
+  async #after(edit: Done, result: EditResult, onDone: () => void): Promise<EditResult> {
     if (result.outcome === 'refused') return result
     if (result.outcome === 'done') onDone()
-    if (result.outcome === 'done' && edit.kind === 'rename') {
-      this.#values.setDraft({ ...this.address, key: edit.to }, this.draft)
-      this.draft = undefined
-    } else await this.refresh()
+    if (result.outcome === 'done' && edit.kind === 'rename') this.#moveDraft({ ...this.address, key: edit.to })
+    else await this.refresh()
     if (result.outcome === 'done') this.#onEdited(edit, this.head.value?.type === 'none')
     return result
   }
 
+  /** One that is there already stays, and then so does this one. */
+  #moveDraft(to: KeyAddress): void {
+    if (this.#values.draftOf(to) !== undefined) return
+    this.#values.setDraft(to, this.draft)
+    this.draft = undefined
+  }
+
   /** A draft is kept only if something was typed. */
   close(): void {
-    if (this.draft?.text === this.draft?.original.text) this.draft = undefined
+    if (this.draft !== undefined && isUnchanged(this.draft)) this.draft = undefined
   }
 }

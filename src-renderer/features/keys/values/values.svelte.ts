@@ -1,9 +1,12 @@
 import { SvelteMap } from 'svelte/reactivity'
 import { createContext } from 'svelte'
-import type { Edit, EditOutcome, Place, TypedValue } from '../../../../src-main/contract/values.ts'
+import type { Result } from '../../../../src-main/contract/errors.ts'
+import type { Edit, EditOutcome, Place, TypedForm } from '../../../../src-main/contract/values.ts'
 import type { Message } from '../../../../src-main/shared/message.ts'
 import { type KeyspaceAddress, keyspaceId } from '../../connect/connections.svelte.ts'
 import type { FeatureContext } from '../../../app/feature-context.ts'
+import type { Text } from '../../../ui/editor/code-editor.ts'
+import { sendText } from './editor-transfer.ts'
 import { ValueDownload } from './value-download.svelte.ts'
 
 export interface KeyAddress extends KeyspaceAddress {
@@ -15,8 +18,10 @@ export interface Draft {
   readonly place: Place
   /** What it started from. */
   readonly version: string
-  readonly original: TypedValue
-  readonly text: string
+  readonly form: TypedForm
+  /** Undefined once a file has taken its place. */
+  readonly original: Text | undefined
+  readonly text: Text
 }
 
 export type EditResult = { readonly outcome: EditOutcome } | { readonly outcome: 'refused'; readonly message: Message }
@@ -42,12 +47,15 @@ export class Values {
   }
 
   async edit(address: KeyAddress, edit: Edit): Promise<EditResult> {
-    const result = await this.around.bridge.call('values.edit', { ...address, edit })
-    if (result.ok) return { outcome: result.value }
-    // With these, the call itself was lost on its way.
-    return ['UNREACHABLE', 'TIMEOUT', 'INTERNAL'].includes(result.code)
-      ? { outcome: 'unknown' }
-      : { outcome: 'refused', message: result.message }
+    return editResultOf(await this.around.bridge.call('values.edit', { ...address, edit }))
+  }
+
+  /** Replaces the value of that version. */
+  async save(address: KeyAddress, { place, form, text }: Draft, version: string): Promise<EditResult> {
+    const { bridge } = this.around
+    const sent = await sendText(bridge, text)
+    if (!sent.ok) return { outcome: 'refused', message: sent.message }
+    return editResultOf(await bridge.call('values.save', { ...address, place, version, form, transfer: sent.value }))
   }
 
   /** Why an edit was not done, in the user's language. */
@@ -56,6 +64,18 @@ export class Values {
     if (result === undefined || result.outcome === 'done') return undefined
     return result.outcome === 'refused' ? messages.render(result.message) : messages.values.outcomes[result.outcome]
   }
+}
+
+export function isUnchanged({ original, text }: Draft): boolean {
+  return original?.eq(text) === true
+}
+
+function editResultOf(result: Result<EditOutcome>): EditResult {
+  if (result.ok) return { outcome: result.value }
+  // With these, the call itself was lost on its way.
+  return ['UNREACHABLE', 'TIMEOUT', 'INTERNAL'].includes(result.code)
+    ? { outcome: 'unknown' }
+    : { outcome: 'refused', message: result.message }
 }
 
 function nameOf(address: KeyAddress): string {

@@ -30,7 +30,7 @@ export const lessonsEn = {
       notEmpty:
         'This lesson begins with six empty nodes, in a sandbox of their own. What you are connected to stays as it is.',
       notWhole:
-        'This lesson needs a healthy cluster with at least two primaries and no open slots. Mend this one first, or take a new one.',
+        'This lesson needs a healthy cluster with at least two primaries and no open slots. Repair this one first, or take a new one.',
       noReplica: 'This lesson needs at least three primaries, with a replica each.',
       changing: 'This cluster is being changed. Wait until that is over, or take a new one.',
     },
@@ -61,9 +61,9 @@ export const lessonsEn = {
         end: 'Only the new shard’s share of the keys had to move. If keys were spread by hash modulo the number of nodes, most of them would have moved. That is what slots are for.',
       },
       repair: {
-        title: 'Break it and mend it',
+        title: 'Break it and repair it',
         hint: 'Open slots, and slots without an owner',
-        end: 'A cluster replaces failed primaries, but it does not mend its slots. Check it after any change that was interrupted.',
+        end: 'A cluster replaces failed primaries, but it does not repair its slots. Check it after any change that was interrupted.',
       },
       byHand: {
         title: 'Build a cluster by hand',

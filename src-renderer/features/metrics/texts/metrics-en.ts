@@ -12,6 +12,7 @@ export const metricsEn = {
       clients: 'Clients',
       commands: 'Commands',
       big: 'Big commands',
+      info: 'INFO',
       differences: 'Differences',
       pubsub: 'Pub/Sub',
       monitor: 'Monitor',
@@ -60,12 +61,17 @@ export const metricsEn = {
         clients: 'Clients',
         hits: 'Hit rate',
         lag: 'Replica lag',
-        cpu: 'Processor',
+        cpu: 'CPU',
         network: 'Network',
         evictions: 'Evictions/s',
+        keys: 'Keys',
+        expiries: 'Expirations/s',
       },
-      headings: { ops: 'Ops/s', hits: 'Hits', lag: 'Lag', evictions: 'Evicted/s' },
-      processTitle: 'Processor (process)',
+      headings: { ops: 'Ops/s', hits: 'Hits', lag: 'Lag', evictions: 'Evicted/s', expiries: 'Expired/s' },
+      events: 'Failovers and changes',
+      failover: (node: string, moreCount: number) =>
+        `Failover to ${node}${moreCount > 0 ? ` and ${moreCount} more` : ''}`,
+      processTitle: 'CPU (process)',
       nothing: 'Not known',
       ownHits: 'With Slotscope’s lookups',
       ownHitsWhy:
@@ -100,7 +106,7 @@ export const metricsEn = {
       cost: (seconds: number) =>
         `Each node is asked for INFO every ${seconds} s, which counts among its operations. Replicas are dashed. A gap means no answer.`,
       shared:
-        'Built-in nodes tell the processor time of their whole process, in which other nodes and Slotscope itself may run.',
+        'Built-in nodes tell the CPU time of their whole process, in which other nodes and Slotscope itself may run.',
     },
     slow: {
       took: 'Took',
@@ -109,6 +115,10 @@ export const metricsEn = {
       off: 'The slow log is off on',
       untold: 'The threshold is unknown on',
       turnOn: 'To turn it on, type this into a terminal:',
+      reset: 'Reset',
+      resetTitle: (where: string) => `Reset the slow log of ${where}?`,
+      resetLead: 'Its entries are deleted for good, also for other monitoring. Save CSV keeps those of the table.',
+      wasReset: (where: string) => `The slow log of ${where} is reset`,
       empty: 'No slow commands',
       cut: (shown: string, all: string) => `These are the newest ${shown} of ${all} entries.`,
     },
@@ -129,6 +139,12 @@ export const metricsEn = {
       memory: 'Memory',
       output: 'Output',
       hideOwn: 'Hide Slotscope’s own',
+      kill: 'Kill',
+      killTitle: (client: string, node: string) => `Kill the client ${client} at ${node}?`,
+      killLead:
+        'Its connection is closed. Commands that it has sent may have run without its getting the replies. Most clients connect again.',
+      killLinkLead: 'This is a replication link. The replica connects again, and may need a full resync.',
+      wasKilled: (client: string) => `The client ${client} is disconnected`,
       empty: 'No clients',
       cut: (shown: string, all: string) =>
         `These are the ${shown} of ${all} clients that hold the most memory on their nodes. The filter searches all of them.`,
@@ -157,6 +173,22 @@ export const metricsEn = {
       unable: 'Only Valkey 8.1 and later log big requests and replies (COMMANDLOG). That log is missing on',
       empty: 'No big commands',
       emptyUnable: 'These servers keep no log of big commands',
+    },
+    info: {
+      section: 'Section',
+      name: 'Field',
+      value: 'Value',
+      empty: 'No fields',
+      cut: (shown: string, all: string) =>
+        `These are the first ${shown} of ${all} lines. The filter searches all of them.`,
+    },
+    actions: {
+      notDone: 'Not done',
+      notConfirmed: 'Not confirmed',
+      partlyDone: (count: number, all: number) => `Done at only ${count} of ${nodes(all)}`,
+      nodeIsGone: 'That node is no longer known.',
+      gone: (node: string) => `${node} has no such client any more.`,
+      remains: (node: string) => `${node} has said OK, but still lists it.`,
     },
     differences: {
       area: 'Area',

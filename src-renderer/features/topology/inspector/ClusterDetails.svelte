@@ -110,7 +110,7 @@
     </p>
   {/if}
   {#if topology.service !== undefined}<ServiceNote service={topology.service} />{/if}
-  <LiveFindings {connection} />
+  {#if app.layout.view !== 'health'}<LiveFindings {connection} />{/if}
   {#if sandbox?.mode === 'empty'}<EmptyNodesNote {sandbox} />{/if}
   <FactList {facts} />
   <ul class="shards">
@@ -175,13 +175,16 @@
   {:else if checked?.result.ok}
     <CheckReport report={checked.result.value} atMs={checked.atMs} outdated={checked.shape !== shapeOf(topology)} />
   {/if}
-  {#if !isCluster}<TrialList topology={app.topology ?? topology} {connection} />{/if}
+  {#if !isCluster && connection.environment !== 'production'}<TrialList
+      topology={app.topology ?? topology}
+      {connection}
+    />{/if}
   <ShellCommand
     {connection}
     command={commandFrom(connection)}
     short={commandFrom(connection.sentinel !== undefined && follows === undefined ? connection : undefined)}
   />
-  {#if isCluster}<LessonOffer />{/if}
+  {#if isCluster && sandbox !== undefined && app.layout.view !== 'lessons'}<LessonOffer />{/if}
 </div>
 
 <style>

@@ -12,11 +12,11 @@ export const sizesEn = {
     empty: 'No keys measured yet',
     emptyHint:
       'Slotscope scans every primary and asks for each key’s type, memory and length. It changes nothing, takes only a small share of each node’s time, and can be stopped.',
-    states: { running: 'Measuring…', done: 'Done.', stopped: 'Stopped early, so the figures are incomplete.' },
-    incomplete: 'Ended, but the figures are incomplete.',
+    states: { running: 'Measuring…', done: 'Done.', stopped: 'Stopped early, so the numbers are incomplete.' },
+    incomplete: 'Ended, but the numbers are incomplete.',
     totals: (keys: string, size: string) => `${keys} ${keys === '1' ? 'key takes' : 'keys take'} ${size}.`,
     sampled: (keys: string, found: string, size: string) =>
-      `This is a sample: ${keys} of ${found} keys, which take ${size}. All figures are of the sample alone.`,
+      `This is a sample: ${keys} of ${found} keys, which take ${size}. All numbers are of the sample alone.`,
     filtered: 'Only keys that fit the filter are counted.',
     began: (time: string) => `Started at ${time}.`,
     missed: (count: string) => `${count} keys could not be read and are left out.`,
@@ -63,10 +63,10 @@ export const sizesEn = {
     typesHint: 'Only what the keys take. A node also needs memory for its buffers and for itself.',
     prefixes: 'Memory by prefix',
     prefixesHint: (separator: string) => `The 100 biggest. Names are split at “${separator}”.`,
-    atLeast: '≥ marks figures that may be too low: there were too many prefixes to count them all.',
+    atLeast: '≥ marks numbers that may be too low: there were too many prefixes to count them all.',
     noPrefix: 'No prefix',
     others: 'All others',
-    whose: 'Show the figures of',
+    whose: 'Show the numbers of',
     allNodes: 'All primaries',
     rdb: {
       origin: 'What to measure',

@@ -78,8 +78,10 @@ export const valuesEn = {
 
     edit: 'Edit',
     formatReadOnly: 'This format is only shown. The stored bytes can be edited as “Exact bytes”.',
-    tooLongToEdit: 'Only values of up to 32 KB and 3,000 lines are edited here.',
-    hasHidden: 'It has bytes that a text field would change. Edit it as “Exact bytes”.',
+    tooLongToEdit: 'Only values of up to 8 MB are edited here.',
+    findInText: 'Find and replace',
+    loadFile: 'Load from a file',
+    editorPhrases: {} as Readonly<Record<string, string>>,
     draft: (format: string) => `Your draft (${format})`,
     copyDraft: 'Copy your draft',
     discard: 'Discard',

@@ -1,0 +1,75 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte'
+  import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
+  import { mapConcurrently } from '../../../src-main/shared/concurrency.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import TypedName from '../../ui/TypedName.svelte'
+  import type { KeyResults } from './key-results.svelte.ts'
+  import EditDialog from './values/EditDialog.svelte'
+  import type { EditResult } from './values/values.svelte.ts'
+
+  const props: { connection: ConnectionInfo; results: KeyResults; names: readonly string[] } = $props()
+  const app = getApp()
+  const KEYS_AT_ONCE = 10
+  const MAX_SHOWN_CHARS = 200
+  /** After a failure, those that are still to be deleted. */
+  let left = $state.raw(untrack(() => props.names))
+  const total = untrack(() => props.names.length)
+  const isOne = total === 1
+  let isNamed = $state(isOne)
+  let isClosed = false
+  onDestroy(() => (isClosed = true))
+  const { keys: text, values: words } = $derived(app.messages)
+
+  async function deleteAll(): Promise<EditResult> {
+    const [{ results }, { deletedAlready }] = [props, text]
+    const outcomes = await mapConcurrently(left, KEYS_AT_ONCE, async (key) => {
+      if (isClosed) return { key, result: undefined }
+      const address = { ...results.address, key }
+      const result = await app.values.edit(address, { kind: 'delete' })
+      if (result.outcome !== 'done' && result.outcome !== 'gone') return { key, result }
+      app.values.setDraft(address, undefined)
+      if (results === app.keys.results && app.keys.opened === key) app.keys.opened = undefined
+      await results.note({ removed: key })
+      return undefined
+    })
+    const failed = outcomes.filter((each) => each !== undefined)
+    left = failed.map(({ key }) => key)
+    if (isClosed && !isOne) app.notices.tell(deletedAlready(total - failed.length), '', 'warn')
+    const problems = failed.flatMap(({ result }) => result ?? [])
+    // That a key may be gone matters more than that another one was refused.
+    return problems.find(({ outcome }) => outcome !== 'refused') ?? problems[0] ?? { outcome: 'done' }
+  }
+</script>
+
+<EditDialog
+  {...isOne && { key: props.names[0] }}
+  title={isOne ? words.deleteTitle : text.deleteTitle(left.length)}
+  lead={isOne ? words.deleteLead : text.deleteLead}
+  action={words.delete}
+  isGrave
+  isReady={isNamed}
+  run={deleteAll}
+  onclose={() => (props.results.toDelete = undefined)}
+>
+  <!-- The keyboard can scroll only what takes the focus. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <ul class="mono wrap-anywhere" tabindex="0" aria-label={text.list} data-testid="keys-to-delete">
+    {#each left as name (name)}<li>
+        <bdi>{name.length > MAX_SHOWN_CHARS ? `${name.slice(0, MAX_SHOWN_CHARS)}…` : name}</bdi>
+      </li>{/each}
+  </ul>
+  {#if left.length < total}<p role="status">{text.deletedAlready(total - left.length)}</p>{/if}
+  {#if !isOne}<TypedName
+      connection={props.connection}
+      testId="keys-delete-name"
+      onjudged={(isRight) => (isNamed = isRight)}
+    />{/if}
+</EditDialog>
+
+<style>
+  ul {
+    max-height: 200px;
+    overflow-y: auto;
+  }
+</style>

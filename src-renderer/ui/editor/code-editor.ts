@@ -1,0 +1,77 @@
+import { defaultKeymap, history, historyKeymap } from '@codemirror/commands'
+import { json } from '@codemirror/lang-json'
+import { bracketMatching, foldGutter, foldKeymap, indentOnInput, syntaxHighlighting } from '@codemirror/language'
+import { openSearchPanel, search, searchKeymap } from '@codemirror/search'
+import { Compartment, EditorState, type Extension, Text } from '@codemirror/state'
+import { EditorView, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view'
+import { HIGHLIGHTS, THEME } from './editor-theme.ts'
+import { shownEscapes } from './shown-escapes.ts'
+
+/* All that needs CodeMirror is loaded with this module. */
+
+export type { Text }
+
+export interface EditorOptions {
+  readonly text: Text
+  readonly isJson: boolean
+  readonly label: string
+  readonly testId: string
+  /** The words of the search panel, by their English ones. */
+  readonly phrases: Readonly<Record<string, string>>
+  onchange(text: Text): void
+  /** Ctrl+Enter. */
+  onsubmit(): void
+}
+
+/** Adds to a text piece by piece, so that a long one needs no long task. */
+export function appended(text: Text | undefined, piece: string): Text {
+  const added = Text.of(piece.split('\n'))
+  return text?.append(added) ?? added
+}
+
+export class CodeEditor {
+  readonly #view: EditorView
+  readonly #lock = new Compartment()
+
+  /** It lives in a shadow root, where its styles need no `<style>` element, which the page's security policy forbids. */
+  constructor(host: HTMLElement, options: EditorOptions) {
+    const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
+    const state = EditorState.create({ doc: options.text, extensions: [this.#lock.of([]), extensionsOf(options)] })
+    this.#view = new EditorView({ state, root, parent: root })
+  }
+
+  set isLocked(isLocked: boolean) {
+    this.#view.dispatch({ effects: this.#lock.reconfigure(EditorState.readOnly.of(isLocked)) })
+  }
+
+  focus(): void {
+    this.#view.focus()
+  }
+
+  openSearch(): void {
+    openSearchPanel(this.#view)
+  }
+
+  destroy(): void {
+    this.#view.destroy()
+  }
+}
+
+function extensionsOf(options: EditorOptions): Extension {
+  const submit = { key: 'Mod-Enter', run: () => (options.onsubmit(), true) }
+  return [
+    THEME,
+    lineNumbers(),
+    history(),
+    highlightSpecialChars(),
+    search({ top: true, literal: true }),
+    EditorView.lineWrapping,
+    options.isJson
+      ? [json(), syntaxHighlighting(HIGHLIGHTS), foldGutter(), bracketMatching(), indentOnInput(), shownEscapes]
+      : [],
+    keymap.of([submit, ...defaultKeymap, ...historyKeymap, ...searchKeymap, ...foldKeymap]),
+    EditorState.phrases.of(options.phrases),
+    EditorView.contentAttributes.of({ 'aria-label': options.label, 'data-testid': options.testId, tabindex: '0' }),
+    EditorView.updateListener.of(({ docChanged, state }) => docChanged && options.onchange(state.doc)),
+  ]
+}

@@ -1,0 +1,39 @@
+import { HighlightStyle } from '@codemirror/language'
+import { EditorView } from '@codemirror/view'
+import { tags } from '@lezer/highlight'
+
+/* The page's colours reach into the editor's shadow root, so it follows the theme by itself. */
+
+const CONTROL = {
+  border: '1px solid var(--line-strong)',
+  borderRadius: 'var(--radius-small)',
+  background: 'var(--surface-raised)',
+  color: 'var(--ink)',
+  fontSize: 'var(--text-small)',
+}
+
+export const THEME = EditorView.theme({
+  '&': { height: '100%', background: 'var(--surface-raised)', color: 'var(--ink)' },
+  '&.cm-focused': { outline: 'none' },
+  '.cm-scroller': { fontFamily: 'inherit', lineHeight: '1.5' },
+  '.cm-content': { caretColor: 'var(--ink)' },
+  '.cm-gutters': { border: 'none', background: 'var(--surface-sunken)', color: 'var(--ink-soft)' },
+  '.cm-foldPlaceholder': CONTROL,
+  '.cm-panels': { borderColor: 'var(--line)', background: 'var(--surface)', color: 'var(--ink)' },
+  '.cm-panel.cm-search [name=close]': { color: 'var(--ink)' },
+  // A search also matches look-alikes (² for 2) and the digits of shown escapes, so replacing could change what wasn't meant.
+  '.cm-search br, .cm-search [name^=replace], .cm-search [name=select]': { display: 'none' },
+  '.cm-textfield': CONTROL,
+  '.cm-button, .cm-button:active': CONTROL,
+  '.cm-searchMatch': { background: 'var(--warn-soft)' },
+  '.cm-searchMatch-selected': { background: 'var(--warn-soft)', outline: '1px solid var(--warn)' },
+  '&.cm-focused .cm-matchingBracket': { background: 'var(--accent-soft)' },
+  '.cm-specialChar': { color: 'var(--bad)' },
+  '.cm-escape': { textDecoration: 'underline dotted' },
+})
+
+export const HIGHLIGHTS = HighlightStyle.define([
+  { tag: tags.propertyName, color: 'var(--accent-strong)' },
+  { tag: tags.number, color: 'var(--redirect)' },
+  { tag: [tags.bool, tags.null], color: 'var(--ask)' },
+])
