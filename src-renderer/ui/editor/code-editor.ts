@@ -57,6 +57,15 @@ export class CodeEditor {
   }
 }
 
+/** The browser would carry the colours of the selection over as inline styles, which the page's security policy forbids. */
+function typeOverSelection(event: InputEvent, view: EditorView): boolean {
+  const { state } = view
+  if (event.inputType !== 'insertText' || event.data === null || state.readOnly || state.selection.main.empty)
+    return false
+  view.dispatch(state.replaceSelection(event.data), { userEvent: 'input.type', scrollIntoView: true })
+  return true
+}
+
 function extensionsOf(options: EditorOptions): Extension {
   const submit = { key: 'Mod-Enter', run: () => (options.onsubmit(), true) }
   return [
@@ -66,6 +75,7 @@ function extensionsOf(options: EditorOptions): Extension {
     highlightSpecialChars(),
     search({ top: true, literal: true }),
     EditorView.lineWrapping,
+    EditorView.domEventHandlers({ beforeinput: typeOverSelection }),
     options.isJson
       ? [json(), syntaxHighlighting(HIGHLIGHTS), foldGutter(), bracketMatching(), indentOnInput(), shownEscapes]
       : [],

@@ -1,5 +1,6 @@
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { replaceDraft } from '../../tools/support/editor.ts'
 import { fillDatabase, keyCounts, KeyspaceServers, PASSWORDS } from '../../integration/keys/keyspaces/keyspace-lab.ts'
 import { CHROMIUM, terminalText } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
@@ -89,7 +90,7 @@ describe.skipIf(isMissing(CHROMIUM, 'databases in the page') || isMissing('redis
       await at('keys-page-browse').click()
       await openFirst()
       await at('value-edit').click()
-      await at('value-draft').fill('for 3')
+      await replaceDraft(page, 'for 3')
       await shows('destination-writes', 'database 3')
       await picturesOf(page, 'keyspace-draft')
       await at('keys-database').selectOption({ label: 'Database 0 · 7 keys' })

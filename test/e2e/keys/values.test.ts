@@ -3,6 +3,7 @@ import { gunzipSync, gzipSync } from 'node:zlib'
 import { Cluster } from 'ioredis'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { replaceDraft } from '../../tools/support/editor.ts'
 import { sample } from '../../integration/keys/values-samples.ts'
 import { CHROMIUM, screenshot } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
@@ -96,7 +97,7 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       await shows('value-text', '"id": 12345678901234567890')
       await click('value-edit')
       const draft = page.getByTestId('value-draft')
-      await draft.fill((await draft.innerText()).replace('new', 'paid'))
+      await replaceDraft(page, (await draft.innerText()).replace('new', 'paid'))
 
       await open('session:java')
       await shows('value-text', '"name": "张三"')
@@ -165,7 +166,7 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       await lookAt('joined')
       await click('value-edit')
       const draft = page.getByTestId('value-draft')
-      await draft.fill((await draft.innerText()).replace('"n":1', '"n":2'))
+      await replaceDraft(page, (await draft.innerText()).replace('"n":1', '"n":2'))
       await lookAt('draft')
       await click('value-save')
       await draft.waitFor({ state: 'detached' })
@@ -228,7 +229,7 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       await page.getByTestId('member-detail').getByRole('button').first().click()
       await page.getByText('beta', { exact: true }).click()
       await click('value-edit')
-      await page.getByTestId('value-draft').fill('off')
+      await replaceDraft(page, 'off')
       await click('value-save')
       await page.getByTestId('value-draft').waitFor({ state: 'detached' })
       expect(await client.hmget('switches', 'alpha', 'beta')).toEqual(['on', 'off'])
@@ -272,6 +273,7 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       await page.keyboard.press('F2')
       await inDialog('name').fill('picked')
       await submit()
+      await row(5).waitFor({ state: 'detached' })
       await row(7).click({ button: 'right' })
       await page.getByRole('menuitem', { name: /^(Delete|删除)…/ }).click()
       await submit()
