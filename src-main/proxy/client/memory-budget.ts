@@ -15,7 +15,7 @@ export interface MemoryLimits {
   readonly maxMemoryMb?: number | undefined
   /** By default half of the total. */
   readonly maxClientMemoryMb?: number | undefined
-  /** Called often while more than a quarter of the total is in use. */
+  /** Called often while more than a quarter of the total is in use, or a client holds large data, whose buffers soon are garbage. */
   readonly onMemoryPressure?: (() => void) | undefined
 }
 
@@ -68,9 +68,10 @@ export class MemoryBudget {
 
   /** To be called whenever a client may hold more than before. */
   check(user: MemoryUser): void {
-    if (this.#measure(user) > this.#clientMb * MB)
+    const costBytes = this.#measure(user)
+    if (costBytes > this.#clientMb * MB)
       this.#disconnect(user, `it needed more than the ${this.#clientMb} MB that one client may use`)
-    if (this.#usedBytes > (this.#totalMb * MB) / 4) this.#onPressure?.()
+    if (costBytes >= SMALL_BYTES || this.#usedBytes > (this.#totalMb * MB) / 4) this.#onPressure?.()
     if (this.#usedBytes <= this.#totalMb * MB) return
     for (const each of this.#costs.keys()) this.#measure(each)
     while (this.#usedBytes > this.#totalMb * MB)
