@@ -151,7 +151,7 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isMissing('redis-server', WHAT))('k
     await page.getByTestId('change-reverse').click()
     await picturesOf(page, 'import-back')
     await page.getByTestId('finish-start').click()
-    await page.getByText('Import keys: taken back').waitFor()
+    await page.getByTestId('change-entry').first().and(page.locator('[data-state=rolled-back]')).waitFor()
     expect([await primary.call('set', 'order:3', 'again'), workbench.problems]).toEqual(['OK', []])
   })
 })
