@@ -34,8 +34,8 @@
     scrollTop = list.scrollTop
   })
 
-  function scrolled() {
-    const { scrollHeight, clientHeight, scrollTop: top } = list!
+  function scrolled(event: UIEvent & { currentTarget: HTMLElement }) {
+    const { scrollHeight, clientHeight, scrollTop: top } = event.currentTarget
     if (top >= scrollHeight - clientHeight - ROW_PX / 2) held = undefined
     else if (top < scrollTop) held = listed
     scrollTop = top
