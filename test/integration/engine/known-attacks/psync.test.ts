@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../../tools/support/until.ts'
 import type { RawConnection } from '../server/raw-connection.ts'
@@ -203,8 +204,14 @@ describe.each(['swapdb', 'disabled'])('a primary that sends what is no dataset (
 describe.each(['swapdb', 'disabled', 'on-empty-db'])(
   'CVE-2026-23631: a full synchronisation while a script makes way (repl-diskless-load %s)',
   (way) => {
-    const LIBRARY =
-      "#!lua name=mine\nredis.register_function{function_name = 'compare', flags = {'no-writes'}, callback = function() local before = redis.call('get', 'canary') for i = 1, 8000000 do end return {before == redis.call('get', 'canary'), redis.call('dbsize')} end}"
+    // It runs by the clock: a fixed number of steps may be over before the node counts as busy.
+    const LIBRARY = `#!lua name=mine
+      local function now_ms() local time = redis.call('time') return time[1] * 1000 + time[2] / 1000 end
+      redis.register_function{function_name = 'compare', flags = {'no-writes'}, callback = function()
+        local before, ends_at_ms = redis.call('get', 'canary'), now_ms() + 200
+        while now_ms() < ends_at_ms do for i = 1, 10000 do end end
+        return {before == redis.call('get', 'canary'), redis.call('dbsize')}
+      end}`
     const THEIRS = "#!lua name=theirs\nredis.register_function('theirs', function() return 1 end)"
     const THEIR_FILE = rdbFile(
       `\xf5\x40${String.fromCharCode(THEIRS.length)}${THEIRS}\0\x06canary\x06theirs\0\x01a\x01b`,
@@ -247,8 +254,14 @@ describe.each(['swapdb', 'disabled', 'on-empty-db'])(
         node.withstands(
           async (client) => {
             const send = await prepare(client)
-            busy.send('FCALL', 'compare', '0')
-            await until('the script makes way', async () => /^-BUSY /.test(await client.ask('PING')))
+            await until('the script makes way', async () => {
+              busy.send('FCALL', 'compare', '0')
+              await delay(5)
+              if ((await client.ask('PING')).startsWith('-BUSY ')) return true
+              // The PING came first.
+              await busy.next()
+              return false
+            })
             send()
             expect(await busy.next()).toBe('*2\r\n:1\r\n:1\r\n')
             await leave(client)
