@@ -32,18 +32,18 @@ export class AcceptedLosses {
 
   /** @throws TribRefusal unless the user goes on without a whole comparison */
   refuseGaps(gaps: readonly Message[]): void {
-    if (gaps.length === 0) return
-    this.refuse('gaps', [
+    this.refuse(gaps, [
       importMessages.notCompared,
       ...gaps.map((gap) => tribMessages.detail(gap)),
       importMessages.fixOrAccept,
     ])
   }
 
-  /** @param cause the same in every run @throws TribRefusal unless the user goes on in spite of it */
-  refuse(cause: string, lines: readonly Message[]): void {
-    if (this.#accepts(ofCause(cause))) return
-    this.#marks.add([ofCause(cause)])
+  /** @param causes each the same in every run @throws TribRefusal unless the user goes on in spite of all of them */
+  refuse(causes: readonly Message[], lines: readonly Message[]): void {
+    const news = causes.map(ofCause).filter((mark) => !this.#accepts(mark))
+    if (news.length === 0) return
+    this.#marks.add(news)
     throw new TribRefusal('KEYS_MISSING', lines)
   }
 

@@ -22,7 +22,7 @@ import { FAILOVER_MS, whyOutdated } from './failover-wait.ts'
 import type { ImportSide } from './open-side.ts'
 import { SavedValues } from './saved-values.ts'
 import { SideNodes } from './side-nodes.ts'
-import { FEW_KEYS, SHRUNK, SourceWatch } from './source-watch.ts'
+import { FEW_KEYS, shrunkCause, SourceWatch } from './source-watch.ts'
 import { AcceptedLosses } from './accepted-losses.ts'
 import { failureRefusal } from './failed-keys.ts'
 
@@ -238,7 +238,8 @@ export class ClusterCopy {
     const leftCount = Math.min(this.#foundCounts.get(shard) ?? 0, wholeIn(replyBytes(size)) ?? 0)
     if (goneCount <= leftCount) return
     const name = primary === undefined ? this.#sides.source.name : formatAddress(primary)
-    this.accepted.refuse(SHRUNK, [importMessages.shardShrank(name, leftCount, goneCount)])
+    const slotRanges = cluster.topology.shards.find(({ letter }) => letter === shard)?.slotRanges ?? []
+    this.accepted.refuse([shrunkCause(slotRanges)], [importMessages.shardShrank(name, leftCount, goneCount)])
   }
 }
 

@@ -1,7 +1,7 @@
 import { type SourceState, stateAt } from '../../../keys/bulk/source-state.ts'
 import { formatAddress } from '../../../shared/address.ts'
 import type { Message } from '../../../shared/message.ts'
-import { rangesHave, rangesText, slotsOf } from '../../../shared/slots.ts'
+import { rangesHave, rangesText, type SlotRange, slotsOf } from '../../../shared/slots.ts'
 import { importMessages } from '../../messages/import.ts'
 import { verifyMessages } from '../../messages/verify.ts'
 import { countSelected } from '../../mover/slot-commands.ts'
@@ -14,7 +14,7 @@ import { withPrimaries } from './source-nodes.ts'
 
 /** Clients may well have deleted most of so few. */
 export const FEW_KEYS = 10
-export const SHRUNK = 'the source has shrunk'
+export const shrunkCause = (slotRanges: readonly SlotRange[]): string => `shrunk: ${rangesText(slotRanges)}`
 
 /** Tells whether a source has lost keys before they were copied. No comparison shows that, since neither side has them. */
 export class SourceWatch {
@@ -23,7 +23,7 @@ export class SourceWatch {
   readonly #context: StepContext
   readonly #accepted: AcceptedLosses
   readonly #states: Promise<(SourceState | undefined)[]>
-  #acceptedLoss: Message | undefined
+  readonly #acceptedLosses = new Map<string, Message>()
 
   constructor(source: ImportSide, step: ImportClusterStep, context: StepContext, accepted: AcceptedLosses) {
     this.#accepted = accepted
@@ -40,13 +40,18 @@ export class SourceWatch {
     const counts = await withPrimaries(this.#source, async (nodes) =>
       (await Promise.all(nodes.map(async (node) => keyCountsAt(await node.inDatabase(db), isCluster)))).flat(),
     )
+    const losses = new Map<string, Message>()
     for (const { slotRanges, keyCount } of shards) {
       const leftCount = counts.reduce((sum, [slot, count]) => (rangesHave(slotRanges, slot) ? sum + count : sum), 0)
       if (keyCount - leftCount < FEW_KEYS || 2 * leftCount >= keyCount) continue
       const loss = importMessages.sourceHasShrunk(this.#source.name, rangesText(slotRanges), keyCount, leftCount)
-      this.#accepted.refuse(SHRUNK, [importMessages.shrunkRefusal(loss)])
-      this.#acceptedLoss = loss
+      losses.set(shrunkCause(slotRanges), loss)
     }
+    this.#accepted.refuse(
+      [...losses.keys()],
+      [...losses.values()].map((loss) => importMessages.shrunkRefusal(loss)),
+    )
+    for (const [cause, loss] of losses) this.#acceptedLosses.set(cause, loss)
   }
 
   async doubts(): Promise<Message[]> {
@@ -56,7 +61,7 @@ export class SourceWatch {
       const count = (now?.evictedCount ?? NaN) - (before?.evictedCount ?? NaN)
       return count > 0 ? verifyMessages.evicted(formatAddress(now!.node), count) : undefined
     })
-    return [this.#acceptedLoss, ...(await Promise.all(evictions))].filter((doubt) => doubt !== undefined)
+    return [...this.#acceptedLosses.values(), ...(await Promise.all(evictions))].filter((doubt) => doubt !== undefined)
   }
 }
 

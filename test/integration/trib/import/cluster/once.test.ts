@@ -201,6 +201,27 @@ describe.skipIf(isMissing)('a single copy of a cluster', { timeout: 120_000 }, (
     ])
   })
 
+  it('stops for each shard that loses its keys, although the loss of another one was accepted', async () => {
+    const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('redis-8.8', 3)])
+    const plan = join(target.journalFolder, 'plan.json')
+    for (const [index, tag] of ['b', 'c', 'a'].entries())
+      await Promise.all(Array.from({ length: 100 }, (_, at) => source.nodes[index].call('set', `{${tag}}${at}`, at)))
+    await importing(source, target, '--copy', '--dry-run', '--plan-out', plan)
+    await source.nodes[0].call('flushall')
+    expect((await target.trib('import', target.address(0), '--plan', plan, '--yes')).stderr).toContain('slots 0-5460')
+    await source.nodes[1].call('flushall')
+    const resume = async () => target.trib('resume', await unfinishedOf(target), '--yes', '--accept-missing-keys')
+    expect(await resume()).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining(`${source.address(1)} has only 0 keys left`),
+    })
+    const { code, stdout, stderr } = await resume()
+    expect([code, stdout + stderr]).toEqual([
+      0,
+      expect.stringMatching(/slots 0-5460.*slots 5461-.*Not fully verified/s),
+    ])
+  })
+
   it('stops before a key for which the target would evict, although its first elements are small', async () => {
     const [source, target] = await Promise.all([clusterOf('redis-6.2', 3), clusterOf('redis-8.8', 3)])
     const plan = join(target.journalFolder, 'plan.json')
