@@ -18,6 +18,12 @@ export const keySchemas = {
   'keys.rows': v.object({ searchId: id, first: count, count: v.pipe(count, v.maxValue(MAX_ROWS)), speed: scanSpeed }),
   'keys.pause': v.object({ searchId: id, isPaused: v.boolean() }),
   'keys.arrange': v.object({ searchId: id, separator }),
+  /** Without a measure, by name. */
+  'keys.sort': v.object({ searchId: id, by: v.optional(v.picklist(['size', 'expiry'])) }),
+  /** Answers at once. New keys appear as they are found, and those that are gone leave at the end. */
+  'keys.rescan': v.object({ searchId: id }),
+  /** The names of all keys found, also in closed folders. */
+  'keys.names': v.object({ searchId: id, most: v.pipe(count, v.maxValue(1000)) }),
   'keys.fold': v.object({ searchId: id, folder: key, isOpen: v.boolean() }),
   /** Tells the list of a key that the user has made, renamed or deleted. */
   'keys.note': v.object({ searchId: id, added: v.optional(key), removed: v.optional(key) }),
@@ -33,6 +39,10 @@ export interface KeyAnswers {
   'keys.rows': KeyListView
   'keys.pause': null
   'keys.arrange': null
+  'keys.sort': null
+  'keys.rescan': null
+  /** Null if there are more than `most`, or one is too long to be sent. */
+  'keys.names': readonly string[] | null
   'keys.fold': null
   'keys.note': null
   'keys.facts': readonly KeyFacts[]

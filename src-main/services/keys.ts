@@ -6,6 +6,7 @@ import { bytesFromExact } from '../shared/quoting/exact-text.ts'
 import { readDatabases } from '../topology/connections/databases.ts'
 import type { Keyspace } from '../topology/connections/connections-data.ts'
 import { factsOfKeys } from '../keys/browse/key-facts.ts'
+import { shownNames } from '../keys/browse/key-rows.ts'
 import { KeySearch, type KeySearchOptions } from '../keys/browse/key-search.ts'
 import type { CallTable } from './call-table.ts'
 import { serviceMessages } from '../contract/service-messages.ts'
@@ -72,16 +73,25 @@ export function keyCalls(context: ServiceContext): CallTable<keyof KeyAnswers> {
       await searches.get(sessionId, searchId).tree.arrange(separator && bytesFromText(separator))
       return null
     },
+    'keys.sort': ({ searchId, by }, { sessionId }) => (searches.get(sessionId, searchId).sort(by), null),
+    'keys.rescan': ({ searchId }, { sessionId }) => {
+      searches
+        .get(sessionId, searchId)
+        .rescan()
+        .catch((failure: unknown) => context.log(`keys.rescan failed: ${String(failure)}`))
+      return null
+    },
+    'keys.names': ({ searchId, most }, { sessionId }) => shownNames(searches.get(sessionId, searchId).tree, most),
     'keys.fold': async ({ searchId, folder, isOpen }, { sessionId }) => {
       await searches.get(sessionId, searchId).tree[isOpen ? 'reveal' : 'close'](bytesFromExact(folder))
       return null
     },
     'keys.note': async ({ searchId, added, removed }, { sessionId }) => {
-      const { tree } = searches.get(sessionId, searchId)
-      if (removed !== undefined) tree.delete(bytesFromExact(removed))
+      const search = searches.get(sessionId, searchId)
+      if (removed !== undefined) search.delete(bytesFromExact(removed))
       if (added === undefined) return null
-      tree.add(bytesFromExact(added))
-      await tree.reveal(bytesFromExact(added))
+      search.add(bytesFromExact(added))
+      await search.tree.reveal(bytesFromExact(added))
       return null
     },
     'keys.facts': ({ connectionId, keyspace, names }) =>

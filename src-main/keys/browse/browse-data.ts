@@ -27,6 +27,15 @@ export interface FolderRow extends Row {
   readonly pattern: string | undefined
 }
 
+export type KeyMeasure = 'size' | 'expiry'
+
+export interface RankingProgress {
+  readonly by: KeyMeasure
+  readonly isMeasuring: boolean
+  /** Keys that the servers didn't measure. They come last. */
+  readonly unknownCount: number
+}
+
 /** A list of keys as it is now, with some of its rows. */
 export interface KeyListView {
   /** `paused`: by the user, or after the first keys. `full`: it can hold no more. `ended`: `progress` says how. */
@@ -38,6 +47,10 @@ export interface KeyListView {
   readonly rows: readonly (KeyRow | FolderRow)[]
   /** Undefined if one name was looked up, which needs no scan. */
   readonly progress: WalkProgress | undefined
+  /** When the scan began whose keys these are. */
+  readonly scannedAtMs: number
+  /** Undefined while the keys are sorted by name. */
+  readonly ranking?: RankingProgress | undefined
   /** A key whose name is the very text of the pattern, such as `a[b]`, and the pattern that matches only that key, unless it is too long. */
   readonly exactName?: { readonly name: string; readonly pattern: string | undefined } | undefined
 }

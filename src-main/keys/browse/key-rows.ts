@@ -6,6 +6,7 @@ import type { ClusterConnections } from '../../topology/connections/cluster-conn
 import type { FolderRow, KeyRow } from './browse-data.ts'
 import type { KeyTree, TreeRow } from './key-tree.ts'
 import { patternOfName } from './name-patterns.ts'
+import { compareNaturally } from './natural-order.ts'
 
 const MAX_LABEL_CHARS = 200
 /** A call takes names of 65,536 characters, and a byte may need four. */
@@ -34,6 +35,13 @@ export function shownRow(
     keyCount: tree.keyCountIn(bytes),
     pattern: pattern !== undefined && pattern.length <= MAX_PATTERN_CHARS ? pattern : undefined,
   }
+}
+
+/** @returns null if there are more than `most`, or one is too long to be sent back */
+export function shownNames(tree: KeyTree, most: number): string[] | null {
+  if (tree.keyCount > most) return null
+  const { keys } = tree
+  return keys.some(({ length }) => length > MAX_NAME_BYTES) ? null : keys.sort(compareNaturally).map(exactText)
 }
 
 function labelOf(part: Bytes): string {

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import { bytesFromExact, exactText } from '../../shared/quoting/exact-text.ts'
@@ -6,9 +7,10 @@ import type { ScanSpeed } from '../../topology/connections/connections-data.ts'
 import { sendRouted } from '../../topology/connections/routed.ts'
 import { KeyWalk } from '../walk/key-walk.ts'
 import type { KeyFilter } from '../walk/walk-data.ts'
-import type { KeyListView } from './browse-data.ts'
+import type { KeyListView, KeyMeasure } from './browse-data.ts'
+import { KeyRanking } from './key-ranking.ts'
 import { MAX_PATTERN_CHARS, shownRow } from './key-rows.ts'
-import { KeyTree } from './key-tree.ts'
+import { KeyTree, type TreeRow } from './key-tree.ts'
 import { nameOfPattern, patternOfName } from './name-patterns.ts'
 
 export interface SearchLimits {
@@ -28,6 +30,7 @@ export interface KeySearchOptions {
 const USUAL_LIMITS: SearchLimits = { firstKeyCount: 100_000, mostKeyCount: 2_000_000, mostNameBytes: 256 * 2 ** 20 }
 /** So few keys are shown with their folders open. */
 const FEW_KEYS = 30
+const NAMES_A_TURN = 10_000
 
 /** One search, and the keys that it has found. They stay here; the page only gets the rows in sight. */
 export class KeySearch {
@@ -40,10 +43,16 @@ export class KeySearch {
   #pauseAtCount: number
   #nameBytes = 0
   #exactName: KeyListView['exactName']
+  #speed: ScanSpeed
+  #scannedAtMs = Date.now()
+  #ranking: KeyRanking | undefined
+  #rescan: { readonly walk: KeyWalk; readonly seen: Set<Bytes> } | undefined
+  #isStopped = false
 
   constructor(cluster: ClusterConnections, options: KeySearchOptions) {
     this.#cluster = cluster
     this.#options = options
+    this.#speed = options.speed
     this.#limits = options.limits ?? USUAL_LIMITS
     this.#pauseAtCount = this.#limits.firstKeyCount
     this.tree = new KeyTree(options.separator)
@@ -59,24 +68,63 @@ export class KeySearch {
     }
   }
 
+  /** Scans again in place, so that folders stay open. It does nothing unless the last scan has reached its end. */
+  async rescan(): Promise<void> {
+    if (this.#state !== 'ended' || this.#isStopped || this.#walk === undefined || this.#rescan !== undefined) return
+    const [startedAtMs, seen] = [Date.now(), new Set<Bytes>()]
+    const walk = new KeyWalk(this.#cluster, {
+      filter: this.#options.filter,
+      speed: this.#speed,
+      onKeys: (keys) => this.#take(keys),
+    })
+    this.#rescan = { walk, seen }
+    try {
+      await Promise.all([this.#lookUpPatternAsName(), walk.run()])
+      if (walk.progress.isComplete) await this.#dropUnseen(seen)
+      ;[this.#walk, this.#scannedAtMs] = [walk, startedAtMs]
+    } finally {
+      this.#rescan = undefined
+    }
+  }
+
   view(first: number, count: number): KeyListView {
     const { tree } = this
-    const { keyCount, rowCount } = tree
+    const rowCount = this.#ranking?.size ?? tree.rowCount
     const rows = Array.from({ length: Math.max(0, Math.min(count, rowCount - first)) }, (_, at) =>
-      shownRow(tree.rowAt(first + at)!, tree, this.#cluster),
+      shownRow(this.#rowAt(first + at), tree, this.#cluster),
     )
     return {
       state: this.#state,
-      keyCount,
+      keyCount: tree.keyCount,
       rowCount,
       first,
       rows,
       progress: this.#walk?.progress,
+      scannedAtMs: this.#scannedAtMs,
+      ranking: this.#ranking?.progress,
       exactName: this.#exactName,
     }
   }
 
+  /** @param by undefined sorts by name */
+  sort(by: KeyMeasure | undefined): void {
+    if (by === this.#ranking?.by) return
+    this.#ranking?.stop()
+    this.#ranking = by && new KeyRanking(this.#cluster, by, () => this.#speed)
+    this.#ranking?.measure(this.tree.keys)
+  }
+
+  add(key: Bytes): void {
+    this.#note([key])
+  }
+
+  delete(key: Bytes): void {
+    this.tree.delete(key)
+    this.#ranking?.delete(key)
+  }
+
   setSpeed(speed: ScanSpeed): void {
+    this.#speed = speed
     if (this.#walk !== undefined) this.#walk.speed = speed
   }
 
@@ -96,7 +144,24 @@ export class KeySearch {
 
   stop(): void {
     this.#state = 'ended'
+    this.#isStopped = true
     this.#walk?.stop()
+    this.#rescan?.walk.stop()
+    this.#ranking?.stop()
+  }
+
+  #rowAt(index: number): TreeRow {
+    const name = this.#ranking?.at(index)
+    return name === undefined ? this.tree.rowAt(index)! : { kind: 'key', name, parent: '', depth: 0, isOpen: false }
+  }
+
+  async #dropUnseen(seen: ReadonlySet<Bytes>): Promise<void> {
+    for (const [at, key] of this.tree.keys.entries()) {
+      if (at % NAMES_A_TURN === 0) await nextTurn()
+      if (seen.has(key)) continue
+      this.delete(key)
+      this.#nameBytes -= key.length
+    }
   }
 
   get #isByPatternOnly(): boolean {
@@ -106,8 +171,8 @@ export class KeySearch {
 
   async #find(): Promise<void> {
     if ((await this.#lookUpName()) || this.#state === 'ended') return
-    const { filter, speed } = this.#options
-    this.#walk = new KeyWalk(this.#cluster, { filter, speed, onKeys: (keys) => this.#take(keys) })
+    const { filter } = this.#options
+    this.#walk = new KeyWalk(this.#cluster, { filter, speed: this.#speed, onKeys: (keys) => this.#take(keys) })
     if (this.#state === 'paused') this.#walk.pause()
     await this.#walk.run()
   }
@@ -118,7 +183,7 @@ export class KeySearch {
     const key = nameOfPattern(bytesFromExact(pattern))
     if (pattern === '' || key === undefined || !this.#isByPatternOnly) return false
     const exists = await this.#exists(key)
-    if (exists === true) this.tree.add(key)
+    if (exists === true) this.add(key)
     // If the owner doesn't answer, the scan will say why.
     return exists !== undefined
   }
@@ -127,7 +192,7 @@ export class KeySearch {
   async #lookUpPatternAsName(): Promise<void> {
     const typed = bytesFromExact(this.#options.filter.pattern)
     if (nameOfPattern(typed) === typed || (await this.#exists(typed)) !== true) return
-    if (this.#isByPatternOnly) this.tree.add(typed)
+    if (this.#isByPatternOnly) this.add(typed)
     const only = exactText(patternOfName(typed))
     this.#exactName = { name: exactText(typed), pattern: only.length <= MAX_PATTERN_CHARS ? only : undefined }
   }
@@ -140,14 +205,23 @@ export class KeySearch {
   }
 
   #take(keys: readonly Bytes[]): void {
-    const { tree } = this
-    for (const key of keys) {
-      if (tree.keyCount >= this.#limits.mostKeyCount || this.#nameBytes >= this.#limits.mostNameBytes) {
-        this.#state = 'full'
-        return this.#walk!.stop()
-      }
-      if (tree.add(key)) this.#nameBytes += key.length
+    const { mostKeyCount, mostNameBytes } = this.#limits
+    const hasRoom = (): boolean => this.tree.keyCount < mostKeyCount && this.#nameBytes < mostNameBytes
+    if (this.#note(keys, hasRoom) < keys.length) {
+      this.#state = 'full'
+      this.#walk?.stop()
+      this.#rescan?.walk.stop()
+    } else if (this.tree.keyCount >= this.#pauseAtCount) this.pause()
+  }
+
+  /** @returns how many of them it had room for */
+  #note(keys: readonly Bytes[], hasRoom = (): boolean => true): number {
+    let count = 0
+    for (; count < keys.length && hasRoom(); count++) {
+      if (this.tree.add(keys[count]!)) this.#nameBytes += keys[count]!.length
+      this.#rescan?.seen.add(keys[count]!)
     }
-    if (tree.keyCount >= this.#pauseAtCount) this.pause()
+    if (!this.#isStopped) this.#ranking?.measure(keys.slice(0, count))
+    return count
   }
 }

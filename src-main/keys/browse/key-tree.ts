@@ -1,5 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Bytes } from '../../shared/bytes.ts'
+import { compareNaturally } from './natural-order.ts'
 import { SortedNames } from './sorted-names.ts'
 
 export interface TreeRow {
@@ -25,18 +26,17 @@ const NAMES_A_TURN = 4000
 const BEYOND = '\u0100'
 
 /**
- * Keys as rows of a tree: in each folder first its folders, then its keys. Only open folders are kept, since a closed one is just a
+ * Keys as rows of a tree: in each folder first its folders, then its keys, in natural order. Only open folders are kept, since a closed one is just a
  * range of the sorted names. So a million keys that each have a folder of their own cost little more than their names.
  */
 export class KeyTree {
   readonly #all = new SortedNames()
   #separator: Bytes | undefined
-  #root: OpenFolder
+  #root = newFolder('')
 
   /** @param separator undefined for a plain list */
   constructor(separator: Bytes | undefined) {
     this.#separator = separator
-    this.#root = this.#newRoot()
   }
 
   get separator(): Bytes | undefined {
@@ -49,6 +49,10 @@ export class KeyTree {
 
   get rowCount(): number {
     return rowCountOf(this.#root)
+  }
+
+  get keys(): Bytes[] {
+    return this.#all.toArray()
   }
 
   keyCountIn(prefix: Bytes): number {
@@ -82,8 +86,8 @@ export class KeyTree {
   async arrange(separator: Bytes | undefined): Promise<void> {
     if (separator === this.#separator) return
     this.#separator = separator
-    this.#root = this.#newRoot()
-    if (separator !== undefined) await this.#fill(this.#root)
+    this.#root = newFolder('')
+    await this.#fill(this.#root)
   }
 
   /** Opens the folders that this key or folder is in, and the folder itself. */
@@ -100,7 +104,7 @@ export class KeyTree {
   }
 
   async revealAll(): Promise<void> {
-    for (const key of [...this.#all.from('')]) await this.reveal(key)
+    for (const key of this.keys) await this.reveal(key)
   }
 
   close(prefix: Bytes): void {
@@ -109,10 +113,6 @@ export class KeyTree {
 
   rowAt(index: number): TreeRow | undefined {
     return rowIn(this.#root, index, 0)
-  }
-
-  #newRoot(): OpenFolder {
-    return this.#separator === undefined ? { ...newFolder(''), keys: this.#all } : newFolder('')
   }
 
   /** The folder directly below `folder` that the name is in; undefined if it is a key of `folder` itself. */
@@ -161,7 +161,12 @@ export class KeyTree {
 }
 
 function newFolder(prefix: Bytes): OpenFolder {
-  return { prefix, folders: new SortedNames(), keys: new SortedNames(), opened: new Map() }
+  return {
+    prefix,
+    folders: new SortedNames(compareNaturally),
+    keys: new SortedNames(compareNaturally),
+    opened: new Map(),
+  }
 }
 
 function rowCountOf({ folders, keys, opened }: OpenFolder): number {
@@ -172,7 +177,7 @@ function rowCountOf({ folders, keys, opened }: OpenFolder): number {
 
 function rowIn({ prefix, folders, keys, opened }: OpenFolder, index: number, depth: number): TreeRow | undefined {
   let rank = index
-  for (const name of [...opened.keys()].sort()) {
+  for (const name of [...opened.keys()].sort(compareNaturally)) {
     const inside = rank - folders.rankOf(name) - 1
     if (inside < 0) break
     const count = rowCountOf(opened.get(name)!)

@@ -2,12 +2,18 @@ import type { Bytes } from '../../shared/bytes.ts'
 
 const MAX_IN_BLOCK = 512
 
-/** A set of names in the order of their bytes. It is kept in small blocks, so that millions arrive one by one and nothing is ever sorted as a whole. */
+/** A sorted set of names. It is kept in small blocks, so that millions arrive one by one and nothing is ever sorted as a whole. */
 export class SortedNames {
+  readonly #isBefore: (one: Bytes, other: Bytes) => boolean
   #blocks: Bytes[][] = []
   /** The rank of each block's first name; undefined after a change. */
   #starts: number[] | undefined
   #size = 0
+
+  /** @param compare gives 0 only for equal names; without it, they are in the order of their bytes */
+  constructor(compare?: (one: Bytes, other: Bytes) => number) {
+    this.#isBefore = compare === undefined ? (one, other) => one < other : (one, other) => compare(one, other) < 0
+  }
 
   get size(): number {
     return this.#size
@@ -18,7 +24,7 @@ export class SortedNames {
     if (this.#blocks.length === 0) this.#blocks.push([])
     const at = this.#blockOf(name)
     const block = this.#blocks[at]!
-    const place = placeIn(block, name)
+    const place = this.#placeIn(block, name)
     if (block[place] === name) return false
     block.splice(place, 0, name)
     if (block.length > MAX_IN_BLOCK) this.#blocks.splice(at + 1, 0, block.splice(MAX_IN_BLOCK / 2))
@@ -30,7 +36,7 @@ export class SortedNames {
   delete(name: Bytes): boolean {
     const at = this.#blockOf(name)
     const block = this.#blocks[at] ?? []
-    const place = placeIn(block, name)
+    const place = this.#placeIn(block, name)
     if (block[place] !== name) return false
     block.splice(place, 1)
     if (block.length === 0) this.#blocks.splice(at, 1)
@@ -42,7 +48,7 @@ export class SortedNames {
   rankOf(name: Bytes): number {
     if (this.#size === 0) return 0
     const at = this.#blockOf(name)
-    return this.#blockStarts()[at]! + placeIn(this.#blocks[at]!, name)
+    return this.#blockStarts()[at]! + this.#placeIn(this.#blocks[at]!, name)
   }
 
   at(rank: number): Bytes | undefined {
@@ -51,11 +57,15 @@ export class SortedNames {
     return this.#blocks[at]?.[rank - starts[at]!]
   }
 
+  toArray(): Bytes[] {
+    return ([] as Bytes[]).concat(...this.#blocks)
+  }
+
   /** The names from `least` on. The set must not change while they are read. */
   *from(least: Bytes): Generator<Bytes> {
     for (let at = this.#blockOf(least), isFirst = true; at < this.#blocks.length; at++, isFirst = false) {
       const block = this.#blocks[at]!
-      yield* isFirst ? block.slice(placeIn(block, least)) : block
+      yield* isFirst ? block.slice(this.#placeIn(block, least)) : block
     }
   }
 
@@ -67,17 +77,17 @@ export class SortedNames {
   /** The last block that doesn't begin after the name, or else the first. */
   #blockOf(name: Bytes): number {
     const blocks = this.#blocks
-    return Math.max(0, firstWhere(blocks.length, (index) => blocks[index]![0]! > name) - 1)
+    return Math.max(0, firstWhere(blocks.length, (index) => this.#isBefore(name, blocks[index]![0] ?? name)) - 1)
+  }
+
+  #placeIn(block: readonly Bytes[], name: Bytes): number {
+    return firstWhere(block.length, (index) => !this.#isBefore(block[index]!, name))
   }
 
   #blockStarts(): number[] {
     let rank = 0
     return (this.#starts ??= this.#blocks.map(({ length }) => (rank += length) - length))
   }
-}
-
-function placeIn(block: readonly Bytes[], name: Bytes): number {
-  return firstWhere(block.length, (index) => block[index]! >= name)
 }
 
 /** Binary search. @returns `count` if it holds for no index */
