@@ -57,6 +57,8 @@ export const bulkSchemas = {
   'bulk.problems': v.object({ jobId: id }),
   /** A part of the report as CSV. Begin with 0, and go on with `next`. */
   'bulk.report': v.object({ jobId: id, from: whole }),
+  /** The next bytes of an export's file, in Base64. */
+  'bulk.download': v.object({ jobId: id, startByte: whole }),
   /** How much each primary can still take, and what it does when it is full. */
   'bulk.memory': v.object({ connectionId: id, keyspace }),
 } as const
@@ -72,6 +74,7 @@ export interface BulkAnswers {
   'bulk.forget': null
   /** The newest first. */
   'bulk.jobs': readonly JobReport[]
+  'bulk.download': string
   'bulk.problems': readonly Problem[]
   'bulk.report': { readonly text: string; readonly next: number | undefined }
 }

@@ -17,6 +17,7 @@ import { listeningSchemas, type ListeningAnswers, type ListeningEvents } from '.
 import { partitionSchemas, type PartitionAnswers } from './partition.ts'
 import { proxySchemas, type ProxyAnswers } from './proxy.ts'
 import { sandboxSchemas, type SandboxAnswers, type SandboxEvents } from './sandboxes.ts'
+import { type CommandAnswers, commandSchemas } from './commands.ts'
 import { type CompareAnswers, compareSchemas } from './compare.ts'
 import { sizeSchemas, type SizeAnswers, type SizeEvents } from './sizes.ts'
 import { slotSchemas, type SlotAnswers } from './slots.ts'
@@ -58,6 +59,7 @@ export const callSchemas = {
   ...bulkSchemas,
   ...sizeSchemas,
   ...compareSchemas,
+  ...commandSchemas,
   ...metricSchemas,
   ...listeningSchemas,
   ...tourSchemas,
@@ -91,6 +93,7 @@ export interface CallAnswers
     BulkMemoryAnswers,
     SizeAnswers,
     CompareAnswers,
+    CommandAnswers,
     MetricAnswers,
     ListeningAnswers,
     TourAnswers {}

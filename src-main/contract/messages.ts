@@ -1,6 +1,7 @@
 import type { backupMessages } from '../trib/messages/backup.ts'
 import type { bulkMessages } from '../keys/messages/bulk.ts'
 import type { clientMessages } from '../client/messages.ts'
+import type { commandsMessages } from '../keys/messages/commands.ts'
 import type { compareMessages } from '../keys/messages/compare.ts'
 import type { rdbMessages } from '../keys/messages/rdb.ts'
 import type { deployMessages } from '../deploy/messages.ts'
@@ -43,6 +44,7 @@ interface Catalogues {
   backup: typeof backupMessages
   bulk: typeof bulkMessages
   client: typeof clientMessages
+  commands: typeof commandsMessages
   compare: typeof compareMessages
   rdb: typeof rdbMessages
   deploy: typeof deployMessages

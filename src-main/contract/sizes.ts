@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import type { RdbSurveyState } from '../keys/rdb/rdb-data.ts'
-import type { SizeReport } from '../keys/sizes/size-data.ts'
+import type { NodeGap, SizeHistograms, SizeReport, TrackedKeys } from '../keys/sizes/size-data.ts'
 import { MAX_PLANNED_SHARDS, RDB_TABLES } from '../shared/rdb-tables.ts'
 import { id, keyFilter, keyspace, path, scanSpeed } from './fields.ts'
 
@@ -8,6 +8,9 @@ export type { RdbGroup, RdbReport, RdbSurveyState, RdbTable } from '../keys/rdb/
 export type {
   Amount,
   KeyGroup,
+  NodeGap,
+  SizeHistograms,
+  TrackedKeys,
   ShardSizes,
   SizedKey,
   SizeReport,
@@ -40,6 +43,10 @@ export const sizeSchemas = {
     keyspace,
     table: v.picklist(['biggest', 'longest', 'hottest', 'nodes', 'slotsByKeys', 'slotsBySize', 'types', 'prefixes']),
   }),
+  'sizes.histograms': v.object({ connectionId: id, keyspace }),
+  /** Starts HOTKEYS on the primaries. It ends by itself. */
+  'sizes.trackHotKeys': v.object({ connectionId: id, keyspace }),
+  'sizes.hotKeys': v.object({ connectionId: id, keyspace }),
   /** Measures RDB files in place of the last ones. It stops when the calling page goes. */
   'rdb.start': v.object({
     paths: v.pipe(v.array(path), v.minLength(1), v.maxLength(1000)),
@@ -60,6 +67,12 @@ export interface SizeAnswers {
   'sizes.report': SizeReport | null
   /** A CSV file. */
   'sizes.export': { readonly text: string }
+  /** Null if the servers don't count this. */
+  'sizes.histograms': SizeHistograms | null
+  /** The primaries that refused. */
+  'sizes.trackHotKeys': readonly NodeGap[]
+  /** Null if the servers have no HOTKEYS. */
+  'sizes.hotKeys': TrackedKeys | null
   'rdb.start': RdbSurveyState
   'rdb.stop': null
   /** Null before the first files. */

@@ -7,6 +7,7 @@ import type {
   OpenedValue,
   StreamGroups,
   ValuePiece,
+  VectorElement,
 } from '../keys/values/value-data.ts'
 import type { TypedForm } from '../keys/formats/format-data.ts'
 import { id, key, keyspace, scanSpeed } from './fields.ts'
@@ -22,12 +23,16 @@ const ttlMs = v.optional(v.pipe(count, v.minValue(1)))
 const name = v.pipe(v.string(), v.maxLength(4 * 65536 + 2))
 const short = v.pipe(v.string(), v.maxLength(400))
 const entryId = v.pipe(v.string(), v.regex(/^\d{1,20}-\d{1,20}$/))
-const cursor = v.optional(v.pipe(v.string(), v.regex(/^\d{1,20}(-\d{1,20})?$/)))
+const position = v.pipe(v.string(), v.regex(/^\d{1,20}(-\d{1,20})?$/))
+const cursor = v.optional(position)
 const ofKey = { connectionId: id, keyspace, key }
 
 const place = v.variant('type', [
   v.object({ type: v.literal('string') }),
+  v.object({ type: v.literal('ReJSON-RL') }),
   v.object({ type: v.picklist(['hash', 'set', 'zset']), name }),
+  v.object({ type: v.literal('vectorset'), name }),
+  v.object({ type: v.literal('array'), index: v.pipe(v.string(), v.regex(/^\d{1,20}$/)) }),
   v.object({ type: v.literal('list'), index: count }),
   v.object({ type: v.literal('stream'), id: entryId, fieldIndex: count }),
 ])
@@ -43,7 +48,7 @@ const value = v.object({
   text: v.pipe(v.string(), v.maxLength(1_000_000, 'a typed value has at most 1,000,000 characters')),
   ...form,
 })
-const transfer = v.object({ transferId: id, sizeBytes: count })
+export const transfer = v.object({ transferId: id, sizeBytes: count })
 
 /** Bytes that wait in the services. */
 export type Transfer = v.InferOutput<typeof transfer>
@@ -74,7 +79,13 @@ const edit = v.variant('kind', [
   v.object({ kind: v.literal('score'), name, seenScore: short, score: short }),
   v.object({ kind: v.literal('expire'), field: v.optional(name), ttlMs }),
   v.object({ kind: v.literal('acknowledge'), group: name, id: entryId }),
+  v.object({ kind: v.picklist(['createGroup', 'moveGroup']), group: name, id: v.union([v.literal('$'), position]) }),
+  v.object({ kind: v.literal('destroyGroup'), group: name }),
+  v.object({ kind: v.literal('removeConsumer'), group: name, consumer: name }),
+  v.object({ kind: v.literal('claim'), group: name, id: entryId, seenIdleMs: count, consumer: name }),
+  v.object({ kind: v.literal('trim'), by: v.picklist(['MAXLEN', 'MINID']), threshold: position }),
   v.object({ kind: v.literal('rename'), to: key }),
+  v.object({ kind: v.literal('duplicate'), to: key }),
   v.object({ kind: v.literal('delete') }),
 ])
 
@@ -83,8 +94,9 @@ export const valueSchemas = {
   /** One page of a collection. */
   'values.members': v.object({
     ...ofKey,
-    type: v.picklist(['hash', 'list', 'set', 'zset', 'stream']),
-    cursor,
+    type: v.picklist(['hash', 'list', 'set', 'zset', 'stream', 'array', 'vectorset']),
+    cursor: v.optional(v.union([position, v.pipe(name, v.startsWith('>'))])),
+    scores: v.optional(v.object({ min: short, max: short })),
     pattern: v.optional(key),
     isReversed: v.optional(v.boolean()),
     speed: v.optional(scanSpeed),
@@ -94,12 +106,29 @@ export const valueSchemas = {
     ...ofKey,
     place,
     format: v.optional(
-      v.picklist(['auto', 'text', 'exact', 'hex', 'json', 'msgpack', 'gzip', 'zstd', 'java', 'php', 'pickle']),
+      v.picklist([
+        'auto',
+        'text',
+        'exact',
+        'hex',
+        'bits',
+        'hll',
+        'json',
+        'msgpack',
+        'gzip',
+        'zstd',
+        'java',
+        'php',
+        'pickle',
+      ]),
     ),
     part: v.optional(v.pipe(count, v.maxValue(2 ** 24))),
   }),
   /** The next bytes of a value that is being saved to a file. */
   'values.piece': v.object({ ...ofKey, place, startByte: count }),
+  'values.vector': v.object({ ...ofKey, name }),
+  /** The commands that make the key anew, as a text that `values.receive` fetches. */
+  'values.asCommands': v.object(ofKey),
   'values.groups': v.object(ofKey),
   /** A group's consumers, and one page of its pending entries. */
   'values.group': v.object({ ...ofKey, group: name, cursor }),
@@ -125,6 +154,8 @@ export interface ValueAnswers {
   /** Null if nothing is at that place. */
   'values.open': OpenedValue | null
   'values.piece': ValuePiece | null
+  'values.vector': VectorElement | null
+  'values.asCommands': Transfer
   'values.groups': StreamGroups
   'values.group': GroupDetail
   'values.edit': EditOutcome

@@ -3,6 +3,7 @@ import type { ValidArgument } from '../contract/contract.ts'
 import { Refusal } from '../contract/errors.ts'
 import type { ClusterConnections } from '../topology/connections/cluster-connections.ts'
 import type { Keyspace } from '../topology/connections/connections-data.ts'
+import { readExported } from '../keys/bulk/export-file.ts'
 import { Job } from '../keys/bulk/job.ts'
 import { shownName } from '../keys/bulk/ledger.ts'
 import { Preview } from '../keys/bulk/preview.ts'
@@ -213,6 +214,11 @@ export function bulkCalls(jobs: BulkJobs): CallTable<keyof BulkAnswers> {
         .get(jobId)
         .ledger.entries(0, MAX_SHOWN_PROBLEMS)
         .map(({ key, ...entry }) => ({ ...entry, key: key === undefined ? undefined : shownName(key) })),
+    'bulk.download': async ({ jobId, startByte }) => {
+      const { saved } = jobs.get(jobId).report
+      if (saved === undefined) throw new Refusal('NOT_FOUND', serviceMessages.noSuchJob)
+      return (await readExported(saved, startByte).catch(refuse)).toString('base64')
+    },
     'bulk.report': ({ jobId, from }) => reportTable(jobs.get(jobId), from),
   }
 }

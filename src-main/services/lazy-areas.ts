@@ -1,4 +1,5 @@
 import { bulkSchemas } from '../contract/bulk.ts'
+import { commandSchemas } from '../contract/commands.ts'
 import { compareSchemas } from '../contract/compare.ts'
 import { doctorSchemas } from '../contract/doctor.ts'
 import { evidenceSchemas } from '../contract/evidence.ts'
@@ -60,7 +61,12 @@ export function lazyAreaCalls(
     }),
     ...lazyCalls(keySchemas, async () => (await import('./keys.ts')).keyCalls(context)),
     ...lazyCalls(kubeSchemas, async () => (await import('./kube.ts')).kubeCalls()),
-    ...lazyCalls(valueSchemas, async () => (await import('./values.ts')).valueCalls(context)),
+    ...lazyCalls({ ...valueSchemas, ...commandSchemas }, async () => {
+      const { valueCalls } = await import('./values.ts')
+      const { commandCalls } = await import('./commands.ts')
+      const transfers = new (await import('./transfers.ts')).Transfers()
+      return { ...valueCalls(context, transfers), ...commandCalls(context, transfers) }
+    }),
     ...lazyCalls(sizeSchemas, async () => (await import('./sizes.ts')).sizeCalls(context)),
     ...lazyCalls(compareSchemas, async () => (await import('./compare.ts')).compareCalls(context)),
     ...lazyCalls(metricSchemas, async () => (await import('./metrics.ts')).metricCalls(context)),

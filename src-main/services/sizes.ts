@@ -1,6 +1,7 @@
 import { Refusal } from '../contract/errors.ts'
 import type { SizeAnswers } from '../contract/sizes.ts'
 import type { Keyspace } from '../topology/connections/connections-data.ts'
+import { readHistograms, readHotKeys, trackHotKeys } from '../keys/sizes/server-stats.ts'
 import { sizeCsv } from '../keys/sizes/size-csv.ts'
 import { SizeSurvey } from '../keys/sizes/size-survey.ts'
 import type { CallTable } from './call-table.ts'
@@ -46,6 +47,10 @@ export function sizeCalls(context: ServiceContext): CallTable<keyof SizeAnswers>
       return null
     },
     'sizes.report': (asked) => surveyOf(asked)?.report ?? null,
+    'sizes.histograms': ({ connectionId, keyspace }) => readHistograms(connections.get(connectionId).reachOf(keyspace)),
+    'sizes.trackHotKeys': ({ connectionId, keyspace }) =>
+      trackHotKeys(connections.reachForChange(connectionId, keyspace)),
+    'sizes.hotKeys': ({ connectionId, keyspace }) => readHotKeys(connections.get(connectionId).reachOf(keyspace)),
     'sizes.export': ({ table, ...asked }) => {
       const survey = surveyOf(asked)
       if (survey === undefined) throw new Refusal('NOT_FOUND', serviceMessages.nothingMeasured)

@@ -18,11 +18,11 @@ interface Transfer {
 export class Transfers {
   readonly #open = new Map<string, Transfer>()
 
-  /** @returns the id by which the page fetches it */
-  offer(bytes: Buffer): string {
-    const transferId = this.#begin()
+  /** @returns what the page fetches it by */
+  offer(text: string): { readonly transferId: string; readonly sizeBytes: number } {
+    const [transferId, bytes] = [this.#begin(), Buffer.from(text)]
     this.#get(transferId).pieces.push(bytes)
-    return transferId
+    return { transferId, sizeBytes: bytes.length }
   }
 
   /** The last piece ends the transfer. @throws Refusal */

@@ -5,15 +5,17 @@ import { bytesFromExact } from '../shared/quoting/exact-text.ts'
 import type { Keyspace } from '../topology/connections/connections-data.ts'
 import type { EditedAs } from '../keys/formats/editable.ts'
 import { Formatter } from '../keys/formats/formatter.ts'
+import { asCommands } from '../keys/values/as-commands.ts'
 import { readHead } from '../keys/values/key-head.ts'
 import { KeyLine, ValueRefusal } from '../keys/values/key-line.ts'
 import { applyLastingEdit } from '../keys/values/lasting-edit.ts'
 import { readMembers } from '../keys/values/member-pages.ts'
 import { openValue, readPiece, readWhole } from '../keys/values/open-value.ts'
 import { readGroup, readGroups } from '../keys/values/stream-groups.ts'
+import { readVector } from '../keys/values/vector-set.ts'
 import type { CallTable } from './call-table.ts'
 import type { ServiceContext } from './service-context.ts'
-import { Transfers } from './transfers.ts'
+import type { Transfers } from './transfers.ts'
 
 interface KeyAddress {
   readonly connectionId: string
@@ -21,22 +23,22 @@ interface KeyAddress {
   readonly key: string
 }
 
-export function valueCalls({ connections }: ServiceContext): CallTable<keyof ValueAnswers> {
-  const formatter = new Formatter()
-  const transfers = new Transfers()
+export async function refusingValues<T>(work: () => Promise<T>): Promise<T> {
+  try {
+    return await work()
+  } catch (failure) {
+    // The page takes UNREACHABLE and TIMEOUT to mean that its own call was lost, so that an edit may have run.
+    throw failure instanceof ValueRefusal || failure instanceof ConnectFailure
+      ? new Refusal('REFUSED', failure.text)
+      : failure
+  }
+}
 
-  async function withKey<T>(
-    { connectionId, keyspace, key }: KeyAddress,
-    work: (line: KeyLine) => Promise<T>,
-  ): Promise<T> {
-    try {
-      return await work(new KeyLine(connections.get(connectionId).reachOf(keyspace), bytesFromExact(key)))
-    } catch (failure) {
-      // The page takes UNREACHABLE and TIMEOUT to mean that its own call was lost, so that an edit may have run.
-      throw failure instanceof ValueRefusal || failure instanceof ConnectFailure
-        ? new Refusal('REFUSED', failure.text)
-        : failure
-    }
+export function valueCalls({ connections }: ServiceContext, transfers: Transfers): CallTable<keyof ValueAnswers> {
+  const formatter = new Formatter()
+
+  function withKey<T>({ connectionId, keyspace, key }: KeyAddress, work: (line: KeyLine) => Promise<T>): Promise<T> {
+    return refusingValues(() => work(new KeyLine(connections.get(connectionId).reachOf(keyspace), bytesFromExact(key))))
   }
 
   function edit(address: KeyAddress, wanted: Edit): Promise<EditOutcome> {
@@ -48,8 +50,7 @@ export function valueCalls({ connections }: ServiceContext): CallTable<keyof Val
     const editable = await formatter.forEditing(bytes, as, isGzip)
     if ('refusal' in editable) throw new Refusal('REFUSED', editable.refusal)
     const { text, ...form } = editable
-    const encoded = Buffer.from(text)
-    return { form, transfer: { transferId: transfers.offer(encoded), sizeBytes: encoded.length } }
+    return { form, transfer: transfers.offer(text) }
   }
 
   return {
@@ -58,6 +59,8 @@ export function valueCalls({ connections }: ServiceContext): CallTable<keyof Val
     'values.open': (arg) =>
       withKey(arg, (line) => openValue(line, formatter, arg.place, arg.format ?? 'auto', arg.part ?? 0)),
     'values.piece': (arg) => withKey(arg, (line) => readPiece(line, arg.place, arg.startByte)),
+    'values.vector': (arg) => withKey(arg, (line) => readVector(line, arg.name)),
+    'values.asCommands': async (arg) => transfers.offer(await withKey(arg, asCommands)),
     'values.groups': (arg) => withKey(arg, readGroups),
     'values.group': (arg) => withKey(arg, (line) => readGroup(line, arg.group, arg.cursor)),
     'values.edit': (arg) => edit(arg, arg.edit),

@@ -19,6 +19,7 @@ export type MessageArea =
   | 'value'
   | 'rdb'
   | 'compare'
+  | 'commands'
   | 'sandbox'
   | 'saved'
   | 'drill'

@@ -1,11 +1,13 @@
-import { type FileHandle, open, rename, rm } from 'node:fs/promises'
+import { type FileHandle, open, rename, rm, stat } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { extname, resolve } from 'node:path'
 import { asciiTrim } from '../../shared/ascii.ts'
-import { onDisk } from './trouble.ts'
+import { fileMessages } from '../messages/file.ts'
+import { BulkRefusal, onDisk } from './trouble.ts'
 
 /** Values may be secrets. */
 const ONLY_THE_USER = 0o600
+const DOWNLOAD_BYTES = 512 * 1024
 
 /** A new file. It gets its name only at the end, so that a crash leaves nothing that looks finished. No other file is ever written over. */
 export class ExportFile {
@@ -82,6 +84,19 @@ export class ExportFile {
       throw error
     }
   }
+}
+
+/** One piece of a finished export. @throws BulkRefusal, also if the file has another size by now */
+export async function readExported(
+  { path, sizeBytes }: { readonly path: string; readonly sizeBytes: number },
+  startByte: number,
+): Promise<Buffer> {
+  // Opening a pipe of that name would wait for ever.
+  if ((await onDisk(path, stat(path))).size !== sizeBytes) throw new BulkRefusal(fileMessages.exportChanged(path))
+  const handle = await onDisk(path, open(path))
+  const reading = handle.read(Buffer.allocUnsafe(DOWNLOAD_BYTES), 0, DOWNLOAD_BYTES, startByte)
+  const { buffer, bytesRead } = await onDisk(path, reading).finally(() => handle.close())
+  return buffer.subarray(0, bytesRead)
 }
 
 async function claim(path: string): Promise<void> {

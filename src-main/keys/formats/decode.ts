@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer'
+import { CorruptHyperLogLog, HyperLogLog } from '../../engine/keyspace/hyperloglog/hyperloglog.ts'
 import { errorText, AppError } from '../../shared/error.ts'
 import { english, type Message } from '../../shared/message.ts'
 import { valueMessages } from '../messages/value.ts'
@@ -23,6 +24,7 @@ const OUTLINES: Readonly<Record<Serialisation, (bytes: Buffer) => string>> = {
   java: javaOutline,
   php: phpOutline,
   pickle: pickleOutline,
+  hll: estimateOf,
 }
 
 /** Hostile data can make this take any time and memory, so only the format thread calls it. What can't be decoded is shown plainly. */
@@ -74,6 +76,17 @@ function jsonOutline(bytes: Buffer): string {
   const problem = jsonProblem(text)
   if (problem !== undefined) throw new Error(problem)
   return indented(text)
+}
+
+/** What PFCOUNT would answer. That command itself may write to the key. */
+function estimateOf(bytes: Buffer): string {
+  const counter = HyperLogLog.from(bytes.toString('latin1'))
+  if (counter === undefined) throw new AppError(valueMessages.damaged)
+  try {
+    return String(counter.findCardinality())
+  } catch (error) {
+    throw error instanceof CorruptHyperLogLog ? new AppError(valueMessages.damaged) : error
+  }
 }
 
 function reasonOf(error: unknown): Message {

@@ -1,9 +1,9 @@
 import type { Message } from '../../shared/message.ts'
 
 /** Any bytes can be shown in these ways. */
-export type PlainFormat = 'text' | 'exact' | 'hex'
+export type PlainFormat = 'text' | 'exact' | 'hex' | 'bits'
 export type Compression = 'gzip' | 'zstd'
-export type Serialisation = 'json' | 'msgpack' | 'java' | 'php' | 'pickle'
+export type Serialisation = 'json' | 'msgpack' | 'java' | 'php' | 'pickle' | 'hll'
 export type Format = PlainFormat | Compression | Serialisation
 export type FormatChoice = Format | 'auto'
 
@@ -38,6 +38,15 @@ export interface Shown {
   /** The stored bytes of a part of plain text, or of all of JSON. `text` may have indents, other line ends, and escapes for what can't be seen. */
   readonly storedBase64?: string | undefined
   readonly isTooLongToEdit?: boolean | undefined
+  /** Of a bitmap. `totalCount` is of all its parts, if they were read. */
+  readonly bits?:
+    | {
+        readonly first: number
+        readonly last: number
+        readonly setCount: number
+        readonly totalCount: number | undefined
+      }
+    | undefined
   /** Why the value is not shown in the format that was chosen or that it seems to have. */
   readonly problem?: Message | undefined
 }

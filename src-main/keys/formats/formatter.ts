@@ -6,7 +6,7 @@ import { valueMessages } from '../messages/value.ts'
 import type { EditedAs } from './editable.ts'
 import type { FormatChoice, PlainFormat, Shown } from './format-data.ts'
 import type { Editable, FormatOrder } from './format-thread.ts'
-import { WHOLE_BYTES } from './limits.ts'
+import { PART_BYTES, WHOLE_BYTES } from './limits.ts'
 import { plainFormatOf, plainView, type Stretch } from './plain-view.ts'
 import { compressionOf, serialisationOf } from './signatures.ts'
 
@@ -17,7 +17,7 @@ const DECODING_LIMIT_MS = 5000
 const IDLE_MS = 30_000
 
 export function isPlain(choice: FormatChoice): choice is PlainFormat {
-  return choice === 'text' || choice === 'exact' || choice === 'hex'
+  return choice in PART_BYTES
 }
 
 /** Shows values in their formats. The libraries run in a thread, which starts when it is needed and is ended if it takes too much. */

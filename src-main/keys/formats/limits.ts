@@ -11,7 +11,7 @@ export const EDITED_EXACT_BYTES = 1024 * 1024
 /** So much comes ready for editing with the first part. More is sent when it is asked for. */
 export const EDITED = { bytes: 32 * 1024, lines: 3000 } as const
 /** Escapes and hex take four characters a byte, so their parts are shorter. */
-export const PART_BYTES = { text: 128 * 1024, exact: 32 * 1024, hex: 32 * 1024 } as const
+export const PART_BYTES = { text: 128 * 1024, exact: 32 * 1024, hex: 32 * 1024, bits: 16 * 1024 } as const
 
 export const TOO_DEEP = valueMessages.tooDeep(DEEPEST_LEVEL)
 export const TOO_LARGE = valueMessages.needsTooMuchMemory(DECODED_BYTES / 1024 / 1024)

@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 import { inQuotes } from '../../shared/quoting/exact-text.ts'
+import { setBitCount, setBitsText } from './bitmap.ts'
 import type { PlainFormat, Shown } from './format-data.ts'
 import { EDITED, PART_BYTES } from './limits.ts'
 import { fitsTextField, typedText } from './typed-value.ts'
@@ -45,11 +46,19 @@ export function plainView(stretch: Stretch, format: PlainFormat, wantedPart: num
   const part = Math.min(wantedPart, partCount - 1)
   const startByte = part * PART_BYTES[format]
   const edge = (at: number): number =>
-    format === 'hex' || at === 0 ? at - stretch.startByte : characterStart(stretch.bytes, at - stretch.startByte)
+    format === 'hex' || format === 'bits' || at === 0
+      ? at - stretch.startByte
+      : characterStart(stretch.bytes, at - stretch.startByte)
   const bytes = stretch.bytes.subarray(edge(startByte), edge(startByte + PART_BYTES[format]))
   const shown = { formats: [format], part, partCount }
   const isWhole = bytes.length === stretch.sizeBytes
   if (format === 'hex') return { ...shown, text: hexDump(bytes, startByte) }
+  if (format === 'bits') {
+    const first = 8 * startByte
+    const totalCount = stretch.bytes.length === stretch.sizeBytes ? setBitCount(stretch.bytes) : undefined
+    const bits = { first, last: first + 8 * bytes.length - 1, setCount: setBitCount(bytes), totalCount }
+    return { ...shown, text: setBitsText(bytes, first), bits }
+  }
   if (format === 'text') {
     const typed = typedText(bytes)
     const text = typed?.text ?? bytes.toString('utf8')

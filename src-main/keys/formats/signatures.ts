@@ -7,12 +7,20 @@ export function compressionOf(bytes: Buffer): Compression | undefined {
   return start === '\x28\xb5\x2f\xfd' ? 'zstd' : undefined
 }
 
+/** Nothing marks a bitmap, but little else is mostly zeros. Numbers in binary are, so short values don't count. */
+export function mayBeBitmap(bytes: Buffer): boolean {
+  if (bytes.length <= 8 || compressionOf(bytes) !== undefined || serialisationOf(bytes)?.isSure === true) return false
+  const start = bytes.subarray(0, 64 * 1024)
+  return 4 * start.reduce((count, byte) => count + Number(byte === 0), 0) >= 3 * start.length
+}
+
 /** What the first bytes suggest. Unless it is sure, other data may start so by chance. */
 export function serialisationOf(
   bytes: Buffer,
 ): { readonly format: Serialisation; readonly isSure: boolean } | undefined {
   const start = bytes.toString('latin1', 0, 64)
   if (start.startsWith('\xac\xed\x00\x05')) return { format: 'java', isSure: true }
+  if (/^HYLL[\0\x01]\0\0\0/.test(start)) return { format: 'hll', isSure: true }
   if (/^\x80[\x02-\x05]/.test(start)) return { format: 'pickle', isSure: bytes.at(-1) === 0x2e }
   if (/^(\xef\xbb\xbf)?[ \t\r\n]*[{[]/.test(start)) return { format: 'json', isSure: false }
   if (/^(a:\d+:\{|[OC]:\d+:")/.test(start)) return { format: 'php', isSure: true }

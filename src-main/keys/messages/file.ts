@@ -39,7 +39,9 @@ export const fileMessages = defineMessages('file', {
   splitByDatabase: 'make a file without this column for each database and import that there',
   hexDumps:
     'this file holds keys and DUMP payloads in hex, as some other Redis GUIs export them; import it with the tool that wrote it',
-  commandList: 'this file is a list of commands, not a table; run it with: npx slotscope cli -c -h HOST -p PORT < FILE',
+  exportChanged: (path: string) => `${path} has changed since it was exported.`,
+  commandList:
+    'this file is a list of commands, not a table; open it in Keys › Run commands, or run it with: npx slotscope cli -c -h HOST -p PORT < FILE',
   columnTwice: (line: number) => `two columns in line ${line} have the same meaning; remove one of them`,
   noHeader: 'this file has no header with the columns "key" and "value"; add one as its first line',
   columnIgnored: (column: string, what: string, advice: string | undefined) =>

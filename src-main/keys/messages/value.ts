@@ -19,6 +19,12 @@ export const valueMessages = defineMessages('value', {
     'The key is written so often that no edit gets through. A user who may run scripts (EVAL) can edit it.',
   cannotCopy: (reason: string | undefined) =>
     `RESTORE is refused, and the key can’t be copied element by element: ${reason}`,
+  notDuplicated: (reason: string | undefined) => `The key was not duplicated: ${reason}`,
+  notRead: (reason: string) => `The key could not be read: ${reason}`,
+  keyGone: 'The key is no longer there.',
+  tooLargeForCommands: (megabytes: number) =>
+    `Its commands would take more than ${megabytes} MB. Export the key instead.`,
+  onlyShown: 'Arrays and vector sets are only shown here. Their own commands can change them.',
   streamEntriesFixed: 'The entries of a stream can’t be changed.',
   notReadWhole: 'Only a value that was read whole can be changed.',
   stringHasNoMembers: 'A string has no members.',

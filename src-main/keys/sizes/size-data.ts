@@ -98,3 +98,36 @@ export interface SizeReport extends Amount {
 
 export type SizeTable =
   'biggest' | 'longest' | 'hottest' | 'nodes' | 'slotsByKeys' | 'slotsBySize' | 'types' | 'prefixes'
+
+/** A primary whose keys are missing from a table. */
+export interface NodeGap {
+  readonly node: NodeLabel
+  /** Undefined if it has answered, but has no such numbers. */
+  readonly failure: Message | undefined
+}
+
+export interface SizeHistograms {
+  /** A bucket has the strings of `least` bytes up to twice that, or the collections of so many elements. */
+  readonly types: readonly {
+    readonly type: string
+    readonly buckets: readonly { readonly least: number; readonly keyCount: number }[]
+  }[]
+  readonly gaps: readonly NodeGap[]
+}
+
+/** An amount is undefined if the key is not among its server's hottest by that measure. */
+export interface TrackedKey {
+  readonly name: string
+  readonly isCut: boolean
+  readonly node: NodeLabel
+  readonly cpuUs: number | undefined
+  readonly netBytes: number | undefined
+}
+
+export interface TrackedKeys {
+  readonly state: 'running' | 'ended'
+  /** By the servers' clocks; undefined if none has counted yet. */
+  readonly startedAtMs: number | undefined
+  readonly keys: readonly TrackedKey[]
+  readonly gaps: readonly NodeGap[]
+}

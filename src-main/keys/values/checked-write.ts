@@ -1,5 +1,6 @@
 import { isRedirect } from '../../client/classify-error.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { valueMessages } from '../messages/value.ts'
@@ -13,7 +14,7 @@ import { LUA_VERSION, versionOf } from './version.ts'
  * checks are sent again right before the write, which shows whether a client came between.
  */
 
-/** A command whose reply must have this version. Of a list, the first item counts. */
+/** A command whose reply must have this version. Of a list, the first item counts, at any depth. */
 export interface Check {
   readonly command: Command
   readonly version: string
@@ -51,7 +52,7 @@ end
 for number, command in ipairs(commands) do
   local reply = redis.call(unpack(command))
   if number <= checkCount then
-    if type(reply) == 'table' then reply = reply.ok or reply[1] end
+    while type(reply) == 'table' do reply = reply.ok or reply[1] end
     if type(reply) == 'number' then reply = string.format('%.0f', reply) end
     local denial, wanted = string.match(ARGV[number + 1], '^(!?)(.*)$')
     if ((reply and version(reply) or '') == wanted) == (denial == '!') then return number end
@@ -172,7 +173,12 @@ function failedCheck(checks: readonly Check[], replies: readonly RespValue[]): C
 }
 
 function holds({ version, isDenied = false }: Check, reply: RespValue): boolean {
-  return (versionOf(replyBytes(replyItems(reply)?.[0] ?? reply)) === version) !== isDenied
+  return (versionOf(firstBytesOf(reply)) === version) !== isDenied
+}
+
+function firstBytesOf(reply: RespValue): Bytes | undefined {
+  const first = replyItems(reply)?.[0]
+  return first === undefined ? replyBytes(reply) : firstBytesOf(first)
 }
 
 function isRedirectReply(reply: RespValue): boolean {
@@ -192,4 +198,12 @@ export async function writeOnce<T>(
 
 export function replyIs(command: Command, reply: string | undefined, otherwise: EditOutcome): Check {
   return { command, version: versionOf(reply), otherwise }
+}
+
+export function hasType(key: Bytes, type: string): Check {
+  return replyIs(['TYPE', key], type, 'gone')
+}
+
+export function doneIfCounted(reply: RespValue): EditOutcome {
+  return numberOf(accepted(reply)) === 0 ? 'gone' : 'done'
 }

@@ -1,8 +1,8 @@
+import type { Message } from '../../shared/message.ts'
 import { RetryingSender } from '../bulk/retrying-sender.ts'
 import { isGap } from '../bulk/findings.ts'
 import { KeyReader } from '../bulk/key-reader.ts'
 import { KeyWriter, type WriteResult } from '../bulk/key-writer.ts'
-import { valueMessages } from '../messages/value.ts'
 import { type KeyLine, ValueRefusal } from './key-line.ts'
 import type { EditOutcome } from './value-data.ts'
 
@@ -10,7 +10,11 @@ import type { EditOutcome } from './value-data.ts'
  * Copies one key as a bulk copy does where RESTORE is refused. It overwrites nothing.
  * @returns `lacking` for a copy of a stream without some of its state @throws ValueRefusal
  */
-export async function copyByElements(source: KeyLine, target: KeyLine): Promise<EditOutcome | 'lacking'> {
+export async function copyByElements(
+  source: KeyLine,
+  target: KeyLine,
+  refusalFor: (reason: Message | undefined) => Message,
+): Promise<EditOutcome> {
   const sender = new RetryingSender(source.cluster, 'fast', () => false)
   const writer = new KeyWriter(sender, false)
   let result: WriteResult | undefined
@@ -35,7 +39,7 @@ export async function copyByElements(source: KeyLine, target: KeyLine): Promise<
     })
     .finally(() => reader.close())
   const { outcome, reason, losses = [] } = result!
-  if (outcome === 'failed') throw new ValueRefusal(valueMessages.cannotCopy(reason))
+  if (outcome === 'failed') throw new ValueRefusal(refusalFor(reason))
   if (losses.some(([finding, count]) => count > 0 && isGap(finding))) return 'lacking'
   return outcome === 'skipped' ? 'exists' : outcome
 }

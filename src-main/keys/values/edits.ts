@@ -1,17 +1,27 @@
 import type { Bytes } from '../../shared/bytes.ts'
-import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
+import { replyBytes, replyItems } from '../../resp/reply-value.ts'
 import { errorText } from '../../shared/error.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
 import type { TypedValue } from '../formats/format-data.ts'
 import { WHOLE_BYTES } from '../formats/limits.ts'
 import { bytesFromTyped } from '../formats/typed-value.ts'
 import { valueMessages } from '../messages/value.ts'
-import { type Check, type CheckedWrite, replyIs, writeChecked, writeOnce } from './checked-write.ts'
-import { accepted, type Command, type KeyLine, numberOf, ValueRefusal } from './key-line.ts'
+import {
+  type Check,
+  type CheckedWrite,
+  doneIfCounted,
+  hasType,
+  replyIs,
+  writeChecked,
+  writeOnce,
+} from './checked-write.ts'
+import { duplicate } from './duplicate.ts'
+import { accepted, bytesOf, type Command, KeyLine, numberOf, ValueRefusal } from './key-line.ts'
 import { changeItem, removeItem } from './list-edits.ts'
 import { fieldTtls } from './member-pages.ts'
 import { rename } from './rename.ts'
 import { DELETIONS, isBarred } from './rights.ts'
+import { applyStreamEdit } from './stream-edits.ts'
 import type { Edit, EditOutcome, NewMember, Place } from './value-data.ts'
 
 const SCORE = /^[+-]?(inf|(\d+\.?\d*|\.\d+)(e[+-]?\d+)?)$/i
@@ -39,8 +49,8 @@ export async function applyEdit(line: KeyLine, edit: Edit): Promise<EditOutcome>
     }
     case 'expire':
       return expire(line, edit.field, edit.ttlMs)
-    case 'acknowledge':
-      return writeOnce(line, [['XACK', key, bytesFromExact(edit.group), edit.id]], doneIfCounted)
+    case 'duplicate':
+      return duplicate(line, new KeyLine(line.cluster, bytesFromExact(edit.to)))
     case 'rename':
       return rename(line, bytesFromExact(edit.to))
     case 'delete':
@@ -49,6 +59,8 @@ export async function applyEdit(line: KeyLine, edit: Edit): Promise<EditOutcome>
         DELETIONS.map((name) => [name, key]),
         doneIfCounted,
       )
+    default:
+      return applyStreamEdit(line, edit)
   }
 }
 
@@ -97,16 +109,33 @@ function addition(key: Bytes, member: NewMember): CheckedWrite {
 async function change(line: KeyLine, place: Place, version: string, value: Bytes): Promise<EditOutcome> {
   const { key } = line
   if (place.type === 'stream') throw new ValueRefusal(valueMessages.streamEntriesFixed)
+  if (place.type === 'array' || place.type === 'vectorset') throw new ValueRefusal(valueMessages.onlyShown)
   if (!(parseInt(version, 10) <= WHOLE_BYTES)) throw new ValueRefusal(valueMessages.notReadWhole)
   const checks = isUnchanged(key, place, version)
   if (place.type === 'string') return writeChecked(line, { checks, writes: [['SET', key, value, 'XX', 'KEEPTTL']] })
+  if (place.type === 'ReJSON-RL') return changeDocument(line, checks, value)
   if (place.type === 'list') return changeItem(line, { index: place.index, version, checks }, value)
   return writeChecked(line, await namedChange(line, place, checks, value))
 }
 
+/** Some modules drop the key's expiry when they replace a whole document, so that is set again. */
+async function changeDocument(line: KeyLine, checks: readonly Check[], value: Bytes): Promise<EditOutcome> {
+  const { key } = line
+  const write = ['JSON.SET', key, '.', value]
+  const lasts = replyIs(['PTTL', key], '-1', 'changed')
+  if (numberOf(await line.read(lasts.command))! < 0)
+    return writeChecked(line, { checks: [...checks, lasts], writes: [write] })
+  const asking = ['PEXPIRETIME', key]
+  const expiresAtMs = bytesOf(await line.read(asking))
+  return writeChecked(line, {
+    checks: [...checks, { ...lasts, isDenied: true }, replyIs(asking, expiresAtMs, 'changed')],
+    writes: [write, ['PEXPIREAT', key, expiresAtMs]],
+  })
+}
+
 async function namedChange(
   line: KeyLine,
-  place: Extract<Place, { name: string }>,
+  place: Extract<Place, { type: 'hash' | 'set' | 'zset' }>,
   checks: readonly Check[],
   value: Bytes,
 ): Promise<CheckedWrite> {
@@ -163,7 +192,8 @@ async function fieldExpiry(line: KeyLine, name: Bytes, asking: Command): Promise
 
 function remove(line: KeyLine, place: Place, version: string): Promise<EditOutcome> {
   const { key } = line
-  if (place.type === 'string') throw new ValueRefusal(valueMessages.stringHasNoMembers)
+  if (place.type === 'string' || place.type === 'ReJSON-RL') throw new ValueRefusal(valueMessages.stringHasNoMembers)
+  if (place.type === 'array' || place.type === 'vectorset') throw new ValueRefusal(valueMessages.onlyShown)
   if (place.type === 'stream') return writeOnce(line, [['XDEL', key, place.id]], doneIfCounted)
   const checks = isUnchanged(key, place, version)
   if (place.type === 'list') return removeItem(line, { index: place.index, version, checks })
@@ -173,12 +203,17 @@ function remove(line: KeyLine, place: Place, version: string): Promise<EditOutco
   })
 }
 
-function isUnchanged(key: Bytes, place: Exclude<Place, { type: 'stream' }>, version: string): Check[] {
+function isUnchanged(
+  key: Bytes,
+  place: Exclude<Place, { type: 'stream' | 'array' | 'vectorset' }>,
+  version: string,
+): Check[] {
   const hasVersion = (command: Command): Check => ({ command, version, otherwise: 'changed' })
   // The length comes first, so that a value that has become huge is not read.
   const hasLength = (command: Command): Check => replyIs(command, String(parseInt(version, 10)), 'changed')
   const typed = hasType(key, place.type)
   if (place.type === 'string') return [typed, hasLength(['STRLEN', key]), hasVersion(['GET', key])]
+  if (place.type === 'ReJSON-RL') return [typed, hasVersion(['JSON.GET', key])]
   if (place.type === 'list') return [typed, hasVersion(['LINDEX', key, String(place.index)])]
   const name = bytesFromExact(place.name)
   if (place.type === 'hash')
@@ -210,14 +245,6 @@ async function expire(line: KeyLine, field: string | undefined, ttlMs: number | 
   const outcome = await writeOnce(line, [['PERSIST', key]], doneIfCounted)
   // PERSIST also answers 0 for a key that has no expiry.
   return outcome === 'gone' ? doneIfCounted(await line.read(['EXISTS', key])) : outcome
-}
-
-function hasType(key: Bytes, type: string): Check {
-  return replyIs(['TYPE', key], type, 'gone')
-}
-
-function doneIfCounted(reply: RespValue): EditOutcome {
-  return numberOf(accepted(reply)) === 0 ? 'gone' : 'done'
 }
 
 function scoreOf(text: string): Bytes {

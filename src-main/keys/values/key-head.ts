@@ -1,7 +1,7 @@
 import { keySlot } from '../../shared/key-slot.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import { exactText } from '../../shared/quoting/exact-text.ts'
-import { accepted, bytesOf, type KeyLine, numberOf } from './key-line.ts'
+import { accepted, bytesOf, fieldOf, type KeyLine, numberOf } from './key-line.ts'
 import type { KeyHead } from './value-data.ts'
 
 export const LENGTH_COMMANDS: ReadonlyMap<string, string> = new Map([
@@ -12,6 +12,16 @@ export const LENGTH_COMMANDS: ReadonlyMap<string, string> = new Map([
   ['zset', 'ZCARD'],
   ['stream', 'XLEN'],
 ])
+
+/** Those whose members can be listed here, although a copy takes them as dumps. */
+const NEWER_LENGTH_COMMANDS: ReadonlyMap<string, string> = new Map([
+  ['array', 'ARCOUNT'],
+  ['vectorset', 'VCARD'],
+])
+
+export function lengthCommandOf(type: string): string | undefined {
+  return LENGTH_COMMANDS.get(type) ?? NEWER_LENGTH_COMMANDS.get(type)
+}
 
 /** @throws ValueRefusal */
 export async function readHead(line: KeyLine): Promise<KeyHead> {
@@ -25,7 +35,7 @@ export async function readHead(line: KeyLine): Promise<KeyHead> {
   const ttlMs = numberOf(ttl!.reply)
   // It may have expired between the two commands.
   const type = ttlMs === -2 ? 'none' : bytesOf(accepted(typed!.reply))
-  const lengthCommand = LENGTH_COMMANDS.get(type)
+  const lengthCommand = lengthCommandOf(type)
   const encodingName = replyBytes(encoding!.reply)
   return {
     type: exactText(type),
@@ -35,5 +45,14 @@ export async function readHead(line: KeyLine): Promise<KeyHead> {
     memoryBytes: numberOf(memory!.reply),
     length: lengthCommand === undefined ? undefined : numberOf((await line.ask([lengthCommand, key]))[0]),
     ttlMs,
+    vectors: type === 'vectorset' ? await readVectorFacts(line) : undefined,
   }
+}
+
+async function readVectorFacts(line: KeyLine): Promise<KeyHead['vectors']> {
+  const [info] = await line.ask(['VINFO', line.key])
+  const dimensionCount = numberOf(fieldOf(info, 'vector-dim'))
+  return dimensionCount === undefined
+    ? undefined
+    : { dimensionCount, quantization: exactText(bytesOf(fieldOf(info, 'quant-type'))) }
 }

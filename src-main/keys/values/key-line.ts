@@ -2,7 +2,7 @@ import { isRedirect, classifyError } from '../../client/classify-error.ts'
 import type { ErrorReply } from '../../client/local-error.ts'
 import { clientMessages } from '../../client/messages.ts'
 import type { Bytes } from '../../shared/bytes.ts'
-import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
+import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { AppError } from '../../shared/error.ts'
 import { isCoded, type Message } from '../../shared/message.ts'
 import { textFromBytes } from '../../shared/text.ts'
@@ -73,6 +73,12 @@ export function numberOf(reply: RespValue | undefined): number | undefined {
 
 export function bytesOf(reply: RespValue | undefined): Bytes {
   return replyBytes(reply) ?? ''
+}
+
+/** Of a reply that has names and values in turn. */
+export function fieldOf(reply: RespValue | undefined, name: string): RespValue | undefined {
+  const items = replyItems(reply) ?? []
+  return items.find((_, at) => at % 2 === 1 && bytesOf(items[at - 1]) === name)
 }
 
 /** Whether the script was not run because this user or this server runs none. */

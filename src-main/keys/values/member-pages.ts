@@ -1,20 +1,25 @@
-import { isUtf8 } from 'node:buffer'
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyItems } from '../../resp/reply-value.ts'
 import { bytesFromExact, exactText } from '../../shared/quoting/exact-text.ts'
 import type { ScanSpeed } from '../../topology/connections/connections-data.ts'
-import { type Clip, clipOf, clipsOf, isWhole, listOf, PREVIEW_BYTES, readClipped } from './clipped-read.ts'
-import { LENGTH_COMMANDS } from './key-head.ts'
+import { type Clip, clipOf, clipsOf, isWhole, listOf, readClipped } from './clipped-read.ts'
+import { arrayPage } from './array-page.ts'
+import { withPositions } from './geo-positions.ts'
+import { lengthCommandOf } from './key-head.ts'
 import { type KeyLine, numberOf } from './key-line.ts'
+import { previewOf } from './preview.ts'
+import { vectorPage } from './vector-set.ts'
 import type { CollectionType, MemberPage, MemberRow } from './value-data.ts'
 
 export interface PageOrder {
   readonly type: CollectionType
-  /** An index for a list or a sorted set, an id for a stream, or what the page before gave. */
+  /** An index for a list, an array or a sorted set, an id for a stream, `>` and a name for a vector set, or what the page before gave. */
   readonly cursor?: string | undefined
   /** For hashes, sets and sorted sets. Without wildcards it finds the names that contain it. */
   readonly pattern?: string | undefined
-  /** For lists, sorted sets and streams. */
+  /** For a sorted set without a pattern, as ZRANGEBYSCORE takes them. */
+  readonly scores?: { readonly min: string; readonly max: string } | undefined
+  /** For lists, arrays, sorted sets and streams. */
   readonly isReversed?: boolean | undefined
   readonly speed?: ScanSpeed | undefined
 }
@@ -32,7 +37,7 @@ const SCANS = { hash: 'HSCAN', set: 'SSCAN', zset: 'ZSCAN' } as const
 export async function readMembers(line: KeyLine, order: PageOrder): Promise<MemberPage> {
   const { type, pattern = '' } = order
   const [length = 0, memoryBytes = 0] = (
-    await line.ask([LENGTH_COMMANDS.get(type)!, line.key], ['MEMORY', 'USAGE', line.key])
+    await line.ask([lengthCommandOf(type)!, line.key], ['MEMORY', 'USAGE', line.key])
   ).map(numberOf)
   const count =
     memoryBytes === 0
@@ -40,7 +45,10 @@ export async function readMembers(line: KeyLine, order: PageOrder): Promise<Memb
       : Math.max(FEWEST_ROWS, Math.min(MAX_ROWS, Math.floor((PAGE_BYTES * length) / memoryBytes)))
   if (type === 'stream') return entryPage(line, order, count)
   if (type === 'list') return listPage(line, order, count, length)
-  return type === 'zset' && pattern === '' ? rankPage(line, order, count) : scanPage(line, type, order, count)
+  if (type === 'array') return arrayPage(line, order, count)
+  if (type === 'vectorset') return vectorPage(line, order.cursor?.slice(1), count)
+  if (type !== 'zset') return scanPage(line, type, order, count)
+  return withPositions(line, await (pattern === '' ? rankPage(line, order, count) : scanPage(line, type, order, count)))
 }
 
 async function listPage(
@@ -64,21 +72,17 @@ async function listPage(
 
 async function rankPage(
   line: KeyLine,
-  { cursor = '0', isReversed = false }: PageOrder,
+  { cursor = '0', isReversed = false, scores }: PageOrder,
   count: number,
 ): Promise<MemberPage> {
   const first = indexOf(cursor)
-  const pairs = inPairs(
-    clipsOf(
-      await readClipped(line, [
-        isReversed ? 'ZREVRANGE' : 'ZRANGE',
-        line.key,
-        String(first),
-        String(first + count),
-        'WITHSCORES',
-      ]),
-    ),
-  )
+  const name = isReversed ? 'ZREVRANGE' : 'ZRANGE'
+  const bounds = scores && (isReversed ? [scores.max, scores.min] : [scores.min, scores.max])
+  const range =
+    bounds === undefined
+      ? [name, line.key, String(first), String(first + count)]
+      : [`${name}BYSCORE`, line.key, ...bounds, 'LIMIT', String(first), String(count + 1)]
+  const pairs = inPairs(clipsOf(await readClipped(line, [...range, 'WITHSCORES'])))
   return {
     rows: pairs.slice(0, count).map((pair) => namedRow('zset', pair)),
     next: pairs.length > count ? String(first + count) : undefined,
@@ -170,18 +174,6 @@ function namedRow(type: keyof typeof SCANS, [name, value]: readonly Clip[]): Mem
     preview: value === undefined ? '' : previewOf(value),
     sizeBytes: (type === 'hash' ? value! : name!).sizeBytes,
   }
-}
-
-export function previewOf({ bytes, sizeBytes }: Clip): string {
-  if (sizeBytes <= PREVIEW_BYTES) return exactText(bytes)
-  // A character that is cut in half would turn all letters before it into escapes.
-  const start = [0, 1, 2, 3]
-    .map((less) => bytes.slice(0, PREVIEW_BYTES - less))
-    .find((each) => isUtf8(Buffer.from(each, 'latin1')))
-  return (
-    exactText(start === undefined ? bytes.slice(0, PREVIEW_BYTES) : `${start}\xe2\x80\xa6`) +
-    (start === undefined ? '…' : '')
-  )
 }
 
 function globOf(pattern: Bytes): Bytes {

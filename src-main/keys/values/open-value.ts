@@ -4,11 +4,13 @@ import { canBeSavedBack } from '../formats/editable.ts'
 import type { FormatChoice } from '../formats/format-data.ts'
 import { type Formatter, isPlain } from '../formats/formatter.ts'
 import { PART_BYTES, WHOLE_BYTES } from '../formats/limits.ts'
-import { partStart, STRETCH_BYTES } from '../formats/plain-view.ts'
+import { partStart, type Stretch, STRETCH_BYTES } from '../formats/plain-view.ts'
+import { mayBeBitmap } from '../formats/signatures.ts'
 import { valueMessages } from '../messages/value.ts'
 import { type Clip, clipOf, clipsOf, isWhole, listOf, readClipped } from './clipped-read.ts'
-import { accepted, bytesOf, type KeyLine, numberOf, ValueRefusal } from './key-line.ts'
-import { fieldTtls, previewOf } from './member-pages.ts'
+import { accepted, bytesOf, type Command, type KeyLine, numberOf, ValueRefusal } from './key-line.ts'
+import { fieldTtls } from './member-pages.ts'
+import { previewOf } from './preview.ts'
 import type { OpenedValue, Place, ValuePiece } from './value-data.ts'
 import { versionOf } from './version.ts'
 
@@ -33,13 +35,21 @@ export async function openValue(
   const lastStart = isPlain(choice) ? partStart(choice, part, facts.sizeBytes) : 0
   if (!isWhole(found) && isPlain(choice) && lastStart < startByte)
     return openValue(line, formatter, place, choice, lastStart / PART_BYTES[choice])
-  const shown = await formatter.show(
-    { bytes: Buffer.from(bytes, 'latin1'), startByte: isWhole(found) ? 0 : startByte, sizeBytes: facts.sizeBytes },
-    choice,
-    part,
-  )
-  const canBeEdited = isWhole(found) && canBeSavedBack(shown.formats)
-  return { ...facts, ...shown, canBeEdited, canBeSaved: place.type === 'string' || isWhole(found) }
+  const stretch = {
+    bytes: Buffer.from(bytes, 'latin1'),
+    startByte: isWhole(found) ? 0 : startByte,
+    sizeBytes: facts.sizeBytes,
+  }
+  const shown = await formatter.show(stretch, choice === 'auto' ? likelyFormatAt(place, stretch) : choice, part)
+  const canBeEdited =
+    isWhole(found) && canBeSavedBack(shown.formats) && place.type !== 'array' && place.type !== 'vectorset'
+  const preview = place.type === 'list' && stretch.startByte === 0 ? previewOf(found) : undefined
+  return { ...facts, ...shown, preview, canBeEdited, canBeSaved: place.type === 'string' || isWhole(found) }
+}
+
+function likelyFormatAt({ type }: Place, { bytes }: Stretch): FormatChoice {
+  if (type === 'ReJSON-RL') return 'json'
+  return type === 'string' && mayBeBitmap(bytes) ? 'bits' : 'auto'
 }
 
 /** All of a value with its version, for an edit. @returns undefined if nothing is at that place @throws ValueRefusal */
@@ -90,8 +100,11 @@ async function findMember(
   startByte: number,
 ): Promise<Found | undefined> {
   const { key } = line
-  if (place.type === 'list')
-    return clipOf(await readClipped(line, ['LINDEX', key, String(place.index)], { wanted: 1, startByte }))
+  const only = async (command: Command): Promise<Clip | undefined> =>
+    clipOf(await readClipped(line, command, { wanted: 1, startByte }))
+  if (place.type === 'list') return only(['LINDEX', key, String(place.index)])
+  if (place.type === 'array') return only(['ARGET', key, place.index])
+  if (place.type === 'ReJSON-RL') return only(['JSON.GET', key])
   if (place.type === 'stream') {
     // The entry's id comes first, and then each field's name and value.
     const [entry] = listOf(
@@ -113,8 +126,9 @@ async function findMember(
     )
   }
   const name = bytesFromExact(place.name)
+  if (place.type === 'vectorset') return only(['VGETATTR', key, name])
   if (place.type === 'hash') {
-    const value = clipOf(await readClipped(line, ['HGET', key, name], { wanted: 1, startByte }))
+    const value = await only(['HGET', key, name])
     return value && { ...value, ttlMs: (await fieldTtls(line, [name]))[0] }
   }
   const member = { bytes: name, sizeBytes: name.length, version: versionOf(name) }

@@ -64,7 +64,7 @@ async function moveToSlot(source: KeyLine, target: KeyLine): Promise<EditOutcome
   )
   const original = restored === 'refused' && seen.head.type === 'hash' ? await settled(source, seen) : seen
   if (original === undefined) return 'gone'
-  const copied = restored === 'refused' ? await copyByElements(source, target) : restored
+  const copied = restored === 'refused' ? await copyByElements(source, target, valueMessages.cannotCopy) : restored
   if (copied !== 'done' && copied !== 'lacking') return copied
   const end = await (
     copied === 'done' ? finish(source, target, original, writtenOver) : takeBack(source, target)

@@ -23,7 +23,7 @@ export async function requireRights(line: KeyLine, writes: readonly Command[]): 
 function harmlessForm([name, key]: Command): Command {
   const absent = randomUUID()
   if (name === 'SREM' || name === 'ZREM') return [name, key!, absent]
-  if (name === 'PEXPIRE') return [name, key!, 'no-number']
+  if (name === 'PEXPIRE' || name === 'PEXPIREAT') return [name, key!, 'no-number']
   if (name === 'LREM') return [name, key!, 'no-number', absent]
   if (name === 'LSET') return [name, key!, 'no-number', absent]
   if (name === 'HPEXPIREAT') return [name, key!, 'no-number', 'FIELDS', '1', absent]

@@ -1,6 +1,6 @@
 import { replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { bytesFromExact, exactText } from '../../shared/quoting/exact-text.ts'
-import { bytesOf, type KeyLine, numberOf } from './key-line.ts'
+import { bytesOf, fieldOf, type KeyLine, numberOf } from './key-line.ts'
 import type { GroupDetail, StreamGroups } from './value-data.ts'
 
 const MAX_GROUPS = 200
@@ -48,11 +48,6 @@ export async function readGroup(line: KeyLine, name: string, cursor = '-'): Prom
     }
   })
   return { consumers, consumerCount: all.length, pending: pending.slice(0, PAGE_ROWS), next: pending[PAGE_ROWS]?.id }
-}
-
-function fieldOf(reply: RespValue, name: string): RespValue | undefined {
-  const items = replyItems(reply) ?? []
-  return items.find((_, at) => at % 2 === 1 && bytesOf(items[at - 1]) === name)
 }
 
 function nameOf(reply: RespValue | undefined): string {

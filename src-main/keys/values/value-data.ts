@@ -3,7 +3,7 @@ import type { Shown, TypedValue } from '../formats/format-data.ts'
 
 /* Names of keys, fields, members, groups and consumers are written by `exactText`. */
 
-export type CollectionType = 'hash' | 'list' | 'set' | 'zset' | 'stream'
+export type CollectionType = 'hash' | 'list' | 'set' | 'zset' | 'stream' | 'array' | 'vectorset'
 
 /** A fact is undefined if the server doesn't tell it to this user. */
 export interface KeyHead {
@@ -18,14 +18,21 @@ export interface KeyHead {
   readonly length: number | undefined
   /** -1 if it never expires. */
   readonly ttlMs: number | undefined
+  /** Of a vector set. */
+  readonly vectors?: { readonly dimensionCount: number; readonly quantization: string } | undefined
 }
 
 /** Where a value is in its key. */
 export type Place =
   | { readonly type: 'string' }
+  | { readonly type: 'ReJSON-RL' }
   | { readonly type: 'hash' | 'set' | 'zset'; readonly name: string }
   | { readonly type: 'list'; readonly index: number }
   | { readonly type: 'stream'; readonly id: string; readonly fieldIndex: number }
+  /** The index may be too large for a number. */
+  | { readonly type: 'array'; readonly index: string }
+  /** An element's attributes. */
+  | { readonly type: 'vectorset'; readonly name: string }
 
 export interface MemberRow {
   /** Undefined if the name is too long to be sent, so that the member can't be opened. */
@@ -37,18 +44,31 @@ export interface MemberRow {
   readonly sizeBytes: number
   /** Of a hash's field that expires. */
   readonly ttlMs?: number | undefined
+  /** Of a sorted set's member, if the scores on its page may all be those of GEOADD. */
+  readonly position?: { readonly longitude: number; readonly latitude: number } | undefined
+}
+
+export interface VectorElement {
+  /** The first ones, as the server rebuilds them from what it has stored. */
+  readonly components: readonly string[]
+  /** With their similarity, from 0 to 1. */
+  readonly neighbours: readonly { readonly name: string; readonly score: string }[]
 }
 
 export interface MemberPage {
   readonly rows: readonly MemberRow[]
   /** The cursor of the next page. A search may have one although it has found nothing yet. */
   readonly next: string | undefined
+  /** The server can't list this value in order, so the rows are drawn at random. */
+  readonly isSample?: boolean | undefined
 }
 
 export interface OpenedValue extends Shown {
   readonly sizeBytes: number
   /** An edit names the version that it started from. Empty for a long string, which is not edited. */
   readonly version: string
+  /** Of a list's item, as its row has it. */
+  readonly preview?: string | undefined
   readonly canBeSaved: boolean
   /** Whether `values.beginEdit` takes it, by its size and its formats. */
   readonly canBeEdited: boolean
@@ -105,7 +125,25 @@ export type NewMember =
       readonly fields: { readonly name: string; readonly value: TypedValue }[]
     }
 
+/** An id may be `$`, the stream's last one. */
+export type StreamEdit =
+  | { readonly kind: 'acknowledge'; readonly group: string; readonly id: string }
+  | { readonly kind: 'createGroup' | 'moveGroup'; readonly group: string; readonly id: string }
+  | { readonly kind: 'destroyGroup'; readonly group: string }
+  /** Only one without pending entries, which would be dropped with it. */
+  | { readonly kind: 'removeConsumer'; readonly group: string; readonly consumer: string }
+  /** Only while the entry has not been delivered again since it was seen. */
+  | {
+      readonly kind: 'claim'
+      readonly group: string
+      readonly id: string
+      readonly seenIdleMs: number
+      readonly consumer: string
+    }
+  | { readonly kind: 'trim'; readonly by: 'MAXLEN' | 'MINID'; readonly threshold: string }
+
 export type Edit =
+  | StreamEdit
   | { readonly kind: 'create'; readonly member: NewMember; readonly ttlMs?: number | undefined }
   | { readonly kind: 'add'; readonly member: NewMember }
   | { readonly kind: 'change'; readonly place: Place; readonly version: string; readonly value: TypedValue }
@@ -113,15 +151,15 @@ export type Edit =
   | { readonly kind: 'score'; readonly name: string; readonly seenScore: string; readonly score: string }
   /** Without a time, the key or its field never expires. */
   | { readonly kind: 'expire'; readonly field?: string | undefined; readonly ttlMs?: number | undefined }
-  | { readonly kind: 'acknowledge'; readonly group: string; readonly id: string }
   | { readonly kind: 'rename'; readonly to: string }
+  | { readonly kind: 'duplicate'; readonly to: string }
   | { readonly kind: 'delete' }
 
 /**
  * After `changed`, `exists` and `gone`, nothing was written. `unknown`: the answer was lost. `unconfirmed`: it was written, but to a
  * server that may no longer be the primary. `both`: a rename has made its copy, but has left the old key. The last two are for users
  * who may run neither scripts nor transactions. `raced`: the key changed between the check and the write. `partial`: of several writes,
- * only the first is known to have run.
+ * only the first is known to have run. `lacking`: the duplicate of a stream lacks some of its state.
  */
 export type EditOutcome =
-  'done' | 'changed' | 'exists' | 'gone' | 'unknown' | 'unconfirmed' | 'both' | 'raced' | 'partial'
+  'done' | 'changed' | 'exists' | 'gone' | 'unknown' | 'unconfirmed' | 'both' | 'raced' | 'partial' | 'lacking'

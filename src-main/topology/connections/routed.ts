@@ -33,6 +33,8 @@ export interface RouteOptions {
   readonly first?: NodeAddress | undefined
   /** With a speed, the commands count as a scan and wait for their turn. */
   readonly speed?: ScanSpeed | undefined
+  /** For commands that may block, which must stay off the shared connections. */
+  readonly connect?: ((to: NodeAddress) => Promise<NodeConnection>) | undefined
 }
 
 interface Leg {
@@ -48,7 +50,7 @@ interface Leg {
 export async function sendRouted(
   cluster: ClusterConnections,
   commands: readonly KeyCommand[],
-  { first, speed }: RouteOptions = {},
+  { first, ...options }: RouteOptions = {},
 ): Promise<Routed[]> {
   const message = cluster.topology.kind === 'cluster' ? 'CLUSTERDOWN Hash slot not served' : topologyMessages.noPrimary
   const outcomes: Routed[] = commands.map(() => ({
@@ -65,7 +67,7 @@ export async function sendRouted(
     if (hop === 1) cluster.markStale()
     await Promise.all(
       [...Map.groupBy(legs, ({ to }) => formatAddress(to)).values()].map(async (together) => {
-        const answers = await sendTogether(cluster, together, commands, speed)
+        const answers = await sendTogether(cluster, together, commands, options)
         together.forEach(({ index }, at) => (outcomes[index] = answers[at]!))
       }),
     )
@@ -82,7 +84,7 @@ async function sendTogether(
   cluster: ClusterConnections,
   legs: readonly Leg[],
   commands: readonly KeyCommand[],
-  speed: ScanSpeed | undefined,
+  { speed, connect = (to) => cluster.sharedTo(to) }: RouteOptions,
 ): Promise<Routed[]> {
   const at = legs[0]!.to
   const lineCount = legs.length + legs.filter(({ isAsked }) => isAsked).length
@@ -99,7 +101,7 @@ async function sendTogether(
     )
   }
   try {
-    const connection = await cluster.sharedTo(at)
+    const connection = await connect(at)
     const replies = await (speed === undefined
       ? send(connection)
       : cluster.paceOf(at).take(speed, lineCount, () => send(connection)))

@@ -3,6 +3,7 @@ import type { Message } from '../../../src-main/shared/message.ts'
 import { backupZh } from './backup-zh.ts'
 import { bulkZh } from './bulk-zh.ts'
 import { clientZh } from './client-zh.ts'
+import { commandsZh } from './commands-zh.ts'
 import { compareZh } from './compare-zh.ts'
 import { rdbZh } from './rdb-zh.ts'
 import { deployZh } from './deploy-zh.ts'
@@ -45,6 +46,7 @@ export const MESSAGES_ZH: Translations = {
   backup: backupZh,
   bulk: bulkZh,
   client: clientZh,
+  commands: commandsZh,
   compare: compareZh,
   rdb: rdbZh,
   deploy: deployZh,

@@ -7,6 +7,7 @@ import { isMissing, type Running, slotscope, start } from '../../tools/support/p
 import { startNodes, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { installedProgram, isKindMissing } from '../../tools/support/server-kinds.ts'
 import { IS_FULL } from '../../tools/support/tier.ts'
+import { expectJsonEditing } from '../keys/json-documents.ts'
 import { WorkbenchLab } from '../services/workbench-lab.ts'
 
 const WHAT = 'real Kvrocks (test/tools/support/kvrocks.sh)'
@@ -58,6 +59,8 @@ describe.skipIf(!IS_FULL || isMissing(KVROCKS, WHAT) || isKindMissing('valkey-9'
       targetId,
       targetKeyspace: keyspace,
     })
+
+  it('shows and edits a JSON document', () => expectJsonEditing(lab.page, kvrocksId, client))
 
   it('is no target of a copy or an import', async () => {
     await Promise.all([valkey.call('set', 'h', 'new'), client.hset('h', 'f', 'old')])

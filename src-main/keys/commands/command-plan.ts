@@ -1,0 +1,94 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { slotOfKeys } from '../../client/redirect.ts'
+import { asciiLower, asciiTrim } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import type { Message } from '../../shared/message.ts'
+import { splitInlineArguments } from '../../shared/quoting/inline.ts'
+import { commandsMessages } from '../messages/commands.ts'
+import type { Command } from '../values/key-line.ts'
+import type { LineProblem } from './command-data.ts'
+import type { CommandRouter, ReadCommand } from './command-router.ts'
+
+const MAX_PROBLEMS = 100
+const LINES_A_TURN = 2000
+
+/** One command, or those between MULTI and EXEC. */
+export interface PlanStep {
+  readonly line: number
+  readonly commands: Command[]
+  readonly isTransaction: boolean
+  key: Bytes | undefined
+}
+
+/** All lines, read and checked before any is sent. */
+export class CommandPlan {
+  readonly router: CommandRouter
+  readonly steps: PlanStep[] = []
+  readonly problems: LineProblem[] = []
+  problemCount = 0
+  commandCount = 0
+  writeCount = 0
+  #transaction: PlanStep | undefined
+
+  private constructor(router: CommandRouter) {
+    this.router = router
+  }
+
+  /** @throws ValueRefusal, ConnectFailure */
+  static async ofLines(router: CommandRouter, text: Bytes): Promise<CommandPlan> {
+    const plan = new CommandPlan(router)
+    for (const [at, line] of text.split('\n').entries()) {
+      if (at % LINES_A_TURN === 0) await nextTurn()
+      const command = await router.readLine(line)
+      if (command !== undefined) plan.#add(at + 1, command)
+    }
+    if (plan.#transaction !== undefined) plan.#refuse(plan.#transaction.line, commandsMessages.noExec)
+    return plan
+  }
+
+  /** @throws ValueRefusal, ConnectFailure */
+  static async ofScript(router: CommandRouter, script: Bytes, words: ScriptWords): Promise<CommandPlan> {
+    const plan = new CommandPlan(router)
+    if (asciiTrim(script) !== '') plan.#add(1, await readScript(router, script, words))
+    return plan
+  }
+
+  #add(line: number, { args, key, mayWrite, problem }: ReadCommand): void {
+    if (problem !== undefined) return this.#refuse(line, problem)
+    const name = asciiLower(args[0])
+    if (name === 'multi' || name === 'exec') return this.#mark(line, name)
+    this.commandCount++
+    if (mayWrite === true) this.writeCount++
+    const transaction = this.#transaction
+    if (transaction === undefined) return void this.steps.push({ line, commands: [args], isTransaction: false, key })
+    transaction.commands.push(args)
+    transaction.key ??= key
+    if (key !== undefined && this.router.isCluster && slotOfKeys([transaction.key!, key]) === 'mixed')
+      this.#refuse(line, commandsMessages.transactionCrossSlot)
+  }
+
+  #mark(line: number, name: 'multi' | 'exec'): void {
+    if ((name === 'multi') !== (this.#transaction === undefined))
+      return this.#refuse(line, name === 'multi' ? commandsMessages.nestedMulti : commandsMessages.noMulti)
+    if (this.#transaction?.commands.length) this.steps.push(this.#transaction)
+    this.#transaction = name === 'multi' ? { line, commands: [], isTransaction: true, key: undefined } : undefined
+  }
+
+  #refuse(line: number, problem: Message): void {
+    if (this.problemCount++ < MAX_PROBLEMS) this.problems.push({ line, problem })
+  }
+}
+
+/** KEYS and ARGV, each typed like the words of a command. */
+export interface ScriptWords {
+  readonly keys: Bytes
+  readonly args: Bytes
+}
+
+/** @throws ValueRefusal, ConnectFailure */
+export async function readScript(router: CommandRouter, script: Bytes, words: ScriptWords): Promise<ReadCommand> {
+  if (`${words.keys}${words.args}`.includes('\0')) return { args: [], problem: commandsMessages.zeroByte }
+  const [keys, args] = [splitInlineArguments(words.keys), splitInlineArguments(words.args)]
+  if (keys === undefined || args === undefined) return { args: [], problem: commandsMessages.badQuotes }
+  return router.read([router.cluster.isReadOnly ? 'EVAL_RO' : 'EVAL', script, String(keys.length), ...keys, ...args])
+}

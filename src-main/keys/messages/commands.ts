@@ -1,0 +1,23 @@
+import { defineMessages } from '../../shared/message.ts'
+
+export const commandsMessages = defineMessages('commands', {
+  badQuotes: 'A quote is not closed, or a word follows it without a blank.',
+  zeroByte: 'The line has a zero byte. Write it as "\\x00".',
+  unknown: (name: string) => `The server has no command ${name}.`,
+  badArguments: (name: string) => `${name} doesn’t take this subcommand or this number of arguments.`,
+  crossSlot: 'These keys are in different slots. Give them the same hash tag, such as {user1}.',
+  needsTerminal: (name: string) => `${name} changes the connection itself, so it only works in the terminal.`,
+  otherDatabase: 'Choose the database in the menu above, and run the commands for each database apart.',
+  noExec: 'This MULTI has no EXEC.',
+  noMulti: 'This EXEC has no MULTI.',
+  nestedMulti: 'A transaction is open already.',
+  transactionCrossSlot: 'The keys of this transaction are in different slots.',
+  protocolFile: 'This is in the Redis protocol, not one command a line. Send it with: slotscope cli --pipe',
+  tooLarge: (megabytes: number) =>
+    `The editor takes up to ${megabytes} MB. Send a larger file with: slotscope cli -c < FILE`,
+  noSuchPrimary: (node: string) => `${node} is no primary any more. Choose another one for commands without keys.`,
+  planGone: 'These commands were run or replaced already. Run them again.',
+  stillRunning: 'Other commands of this window are still running.',
+  mayBeLost: (node: string) =>
+    `${node} was replaced as the primary, or could not be confirmed as one. It may lose these writes.`,
+})

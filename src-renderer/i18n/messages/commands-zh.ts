@@ -1,0 +1,21 @@
+import type { Translations } from '../../../src-main/contract/messages.ts'
+
+export const commandsZh: Translations['commands'] = {
+  badQuotes: '引号没有闭合，或者引号后面缺少空格。',
+  zeroByte: '这一行含有零字节。请写作 "\\x00"。',
+  unknown: (name) => `服务器没有 ${name} 命令。`,
+  badArguments: (name) => `${name} 不接受这个子命令或这个参数个数。`,
+  crossSlot: '这些键位于不同的槽。请给它们相同的哈希标签，例如 {user1}。',
+  needsTerminal: (name) => `${name} 会改变连接本身，只能在终端中使用。`,
+  otherDatabase: '请在上方菜单中选择数据库，并分别运行每个数据库的命令。',
+  noExec: '这个 MULTI 没有对应的 EXEC。',
+  noMulti: '这个 EXEC 没有对应的 MULTI。',
+  nestedMulti: '已有一个未结束的事务。',
+  transactionCrossSlot: '这个事务的键位于不同的槽。',
+  protocolFile: '这是 Redis 协议格式，不是每行一条命令。请这样发送：slotscope cli --pipe',
+  tooLarge: (megabytes) => `编辑器最多接受 ${megabytes} MB。更大的文件请这样发送：slotscope cli -c < FILE`,
+  noSuchPrimary: (node) => `${node} 已不是主节点。请为不带键的命令另选一个。`,
+  planGone: '这些命令已经运行过或已被替换。请重新运行。',
+  stillRunning: '这个窗口的其他命令仍在运行。',
+  mayBeLost: (node) => `${node} 已被替换，或无法确认它仍是主节点。这些写入可能会丢失。`,
+}

@@ -1,0 +1,196 @@
+import type { Cluster } from 'ioredis'
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { isKindMissing, KIND_NAMES } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
+import { until } from '../../tools/support/until.ts'
+import { WorkbenchLab } from '../services/workbench-lab.ts'
+import { TribCluster } from '../trib/trib-cluster.ts'
+import { receiveText, sendText } from './page-texts.ts'
+
+let lab: WorkbenchLab
+beforeAll(async () => {
+  lab = await WorkbenchLab.open({ name: 'commands', replicas: 0 })
+}, 120_000)
+afterAll(() => lab?.close())
+
+for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2', 'redis-8.8'))
+  describe.skipIf(isKindMissing(kind, 'the command editor'))(
+    `commands on ${KIND_NAMES[kind]}`,
+    { timeout: 60_000 },
+    () => {
+      let cluster: TribCluster, client: Cluster, connectionId: string
+      const connect = async (more = {}) =>
+        (await lab.page.value('connection.open', { host: '127.0.0.1', port: cluster.nodes[0].port, ...more }))
+          .connectionId
+      beforeAll(async () => {
+        cluster = await TribCluster.start(kind, { primaries: 3, extra: ['--cluster-node-timeout', '30000'] })
+        client = cluster.client()
+        connectionId = await connect()
+      }, 120_000)
+      afterAll(async () => {
+        client?.disconnect()
+        await cluster?.stop()
+      })
+      beforeEach(() => Promise.all(cluster.nodes.map((node) => node.call('flushall'))).then(() => undefined))
+
+      const check = async (text: string, more = {}) =>
+        lab.page.value('commands.check', { connectionId, transfer: await sendText(lab.page, text), ...more })
+      const ended = (planId: string) =>
+        until('the run has ended', async () => {
+          const report = await lab.page.value('commands.report', { planId })
+          return report.state === 'ended' && report
+        })
+      async function run(text: string, { goesOn = false, ...more } = {}) {
+        const { planId, problems } = await check(text, more)
+        expect(problems).toEqual([])
+        await lab.page.value('commands.run', { planId, goesOn })
+        return ended(planId)
+      }
+      async function asUser(...rules: string[]) {
+        for (const node of cluster.nodes)
+          await node.call('acl', 'setuser', 'some', 'reset', 'on', '>pw', '~*', '+@all', ...rules)
+        const id = await connect({ username: 'some', password: 'pw' })
+        onTestFinished(() => lab.page.value('connection.close', { connectionId: id }))
+        return { connectionId: id }
+      }
+
+      it('says where each line goes, and runs it there', async () => {
+        const lines = ['SET a "é\\n"', '# a note', 'EVAL "return 1" 1 b', 'DBSIZE']
+        const home = { host: '127.0.0.1', port: cluster.nodes[1].port }
+        const routes = await lab.page.value('commands.route', { connectionId, lines, home })
+        const ports = [2, 0, 1].map((index) => cluster.nodes[index].port)
+        expect(routes.map((route) => route && [route.slot, route.node.port])).toEqual([
+          [15495, ports[0]],
+          null,
+          [3300, ports[1]],
+          [undefined, ports[2]],
+        ])
+        const { results } = await run(lines.join('\n'), { home })
+        expect(results.map(({ line, node, reply }) => [line, node.port, reply])).toEqual([
+          [1, ports[0], 'OK'],
+          [3, ports[1], '(integer) 1'],
+          [4, ports[2], '(integer) 0'],
+        ])
+        expect(await client.get('a')).toBe('é\n')
+      })
+
+      it('sends nothing while a line is wrong', async () => {
+        const wrong = [
+          'SET a "open',
+          'SETT a 1',
+          'GET',
+          'MGET a b',
+          'SELECT 1',
+          'SUBSCRIBE c',
+          'CLIENT REPLY OFF',
+          'SET a \0',
+          '*3',
+          'EXEC',
+        ]
+        const { planId, problems } = await check(['SET first 1', ...wrong, 'MULTI', 'SET a 1', 'SET b 1'].join('\n'))
+        expect(problems.map(({ line }) => line)).toEqual([2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 14, 12])
+        expect(await lab.page.call('commands.run', { planId, goesOn: true })).toMatchObject({ ok: false })
+        expect(await cluster.keyTotal()).toBe(0)
+      })
+
+      it('stops at the first error unless it is to go on, and runs a plan once', async () => {
+        const text = 'INCR n\nLPUSH n x\nINCR n'
+        expect(await run(text)).toMatchObject({ counts: { ok: 1, error: 1, unknown: 0 }, nextLine: 3 })
+        const { planId } = await check(text)
+        await lab.page.value('commands.run', { planId, goesOn: true })
+        expect((await ended(planId)).counts).toEqual({ ok: 2, error: 1, unknown: 0 })
+        expect(await lab.page.call('commands.run', { planId, goesOn: true })).toMatchObject({ ok: false })
+        expect(await client.get('n')).toBe('3')
+      })
+
+      it('runs a long file in order, and lists its errors also after many replies', async () => {
+        const lines = Array.from({ length: 30_000 }, (_, at) => `RPUSH l${at % 7} ${at}`)
+        const report = await run([...lines, 'INCR l0'].join('\n'), { goesOn: true })
+        expect([report.counts, report.results.at(-1).line]).toEqual([{ ok: 30_000, error: 1, unknown: 0 }, 30_001])
+        expect(await client.lrange('l3', 0, -1)).toEqual(
+          lines.filter((line) => line.includes('l3')).map((line) => line.split(' ')[2]),
+        )
+      })
+
+      it('runs a transaction as a whole or not at all, and counts the errors inside', async () => {
+        const text = 'MULTI\nINCR {t}a\nLPUSH {t}a x\nEXEC'
+        expect((await run(text)).counts).toEqual({ ok: 1, error: 1, unknown: 0 })
+        expect((await run(text, await asUser('-multi'))).counts).toEqual({ ok: 0, error: 2, unknown: 0 })
+        const after = await run(`${text}\nSET {t}b 1`, { goesOn: true, ...(await asUser('-lpush')) })
+        expect([after.counts.error, await client.mget('{t}a', '{t}b')]).toEqual([2, ['1', '1']])
+      })
+
+      it('says of a command that is stopped before its answer that it may have run', async () => {
+        const { planId } = await check('BLPOP q 0\nSET after 1')
+        expect((await lab.page.value('commands.run', { planId, goesOn: false })).state).toBe('running')
+        await until('it blocks', async () =>
+          (await cluster.nodes[2].text('info', 'clients')).includes('blocked_clients:1'),
+        )
+        expect((await lab.page.value('values.head', { connectionId, key: 'q' })).type).toBe('none')
+        await lab.page.value('commands.stop', { planId })
+        expect(await ended(planId)).toMatchObject({ counts: { ok: 0, unknown: 1 }, nextLine: 2 })
+        expect(await cluster.keyTotal()).toBe(0)
+      })
+
+      it('runs a script at the node of its keys', async () => {
+        const script = { keys: '{u}1 "{u} 2"', args: '"a b"' }
+        const { results } = await run("redis.call('SET', KEYS[2], ARGV[1])\nreturn #KEYS", { script })
+        expect([results[0].reply, await client.get('{u} 2')]).toEqual(['(integer) 2', 'a b'])
+        expect((await check('return 1', { script: { keys: 'a b', args: '' } })).problemCount).toBe(1)
+      })
+
+      it('writes nothing on a read-only connection, also if it becomes one after the check', async () => {
+        const own = await asUser()
+        const { planId } = await check('SET a 1', own)
+        await lab.page.value('connection.update', { ...own, readOnly: true })
+        expect(await lab.page.call('commands.run', { planId, goesOn: false })).toMatchObject({ code: 'READ_ONLY' })
+        expect((await check('GET a\nSET a 1\nFLUSHALL', own)).problems.map(({ line }) => line)).toEqual([2, 3])
+        expect([(await run('GET a', own)).results[0].reply, await cluster.keyTotal()]).toEqual(['(nil)', 0])
+      })
+
+      it('follows redirects for a user who may not run COMMAND', async () => {
+        expect((await run('SET a 1\nSET b 2', await asUser('-command'))).counts.ok).toBe(2)
+        expect([await client.get('a'), await client.get('b')]).toEqual(['1', '2'])
+      })
+
+      it('makes a key anew from what "Copy as commands" gives, and duplicates it', async () => {
+        const odd = Buffer.from('"a\' \r\n\xff\0', 'latin1')
+        await client.set('string é', Buffer.concat([odd, Buffer.alloc(300_000, 'x')]), 'EX', 1000)
+        await client.rpush('list', odd, '', '# 键')
+        await client.hset('hash', odd, odd)
+        await client.zadd('zset', '-inf', odd, 0.1, 'b')
+        await client.xadd('stream', '1-1', 'f', odd)
+        await client.xgroup('CREATE', 'stream', 'g', 0)
+        await client.xreadgroup('GROUP', 'g', 'c', 'STREAMS', 'stream', '>')
+        const reads = {
+          'string é': ['GET'],
+          list: ['LRANGE', 0, -1],
+          hash: ['HGETALL'],
+          zset: ['ZRANGE', 0, -1, 'WITHSCORES'],
+          stream: ['XPENDING', 'g'],
+        }
+        for (const [key, [name, ...rest]] of Object.entries(reads)) {
+          const read = async (each: string) => [
+            await client.callBuffer(name, each, ...rest),
+            (await client.ttl(each)) > 900,
+          ]
+          const duplicate = () =>
+            lab.page.value('values.edit', { connectionId, key, edit: { kind: 'duplicate', to: `${key}2` } })
+          const before = await read(key)
+          const text = await receiveText(lab.page, await lab.page.value('values.asCommands', { connectionId, key }))
+          expect([await duplicate(), await duplicate(), await read(`${key}2`)]).toEqual(['done', 'exists', before])
+          await client.del(key)
+          expect([(await run(text)).counts.error, await read(key)]).toEqual([0, before])
+        }
+      })
+    },
+  )
+
+it('reads files as people save them, and names an unknown encoding', async () => {
+  const read = async (bytes: Buffer) =>
+    lab.page.call('commands.readFile', { transfer: await sendText(lab.page, bytes) })
+  for (const bytes of [Buffer.from('\ufeffSET a é\r\nGET a\r\n'), Buffer.from('\ufeffSET a é\rGET a\r', 'utf16le')])
+    expect(await receiveText(lab.page, (await read(bytes)).value)).toBe('SET a é\nGET a\n')
+  expect((await read(Buffer.from('SET a é\n', 'latin1'))).message).toContain('UTF-8')
+  expect((await read(Buffer.alloc(8 * 2 ** 20 + 1, 'x'))).message).toContain('up to 8 MB')
+})
