@@ -27,6 +27,7 @@ import { faultsEn } from '../features/sandbox/faults/texts/faults-en.ts'
 import { keysEn } from '../features/keys/texts/keys-en.ts'
 import { valuesEn } from '../features/keys/values/texts/values-en.ts'
 import { bulkEn } from '../features/keys/bulk/texts/bulk-en.ts'
+import { commandsEn } from '../features/keys/commands/texts/commands-en.ts'
 import { comparingEn } from '../features/keys/compare/texts/compare-en.ts'
 import { sizesEn } from '../features/keys/sizes/texts/sizes-en.ts'
 import { metricsEn } from '../features/metrics/texts/metrics-en.ts'
@@ -75,6 +76,7 @@ export const en = {
   ...faultsEn,
   ...gossipEn,
   ...keysEn,
+  ...commandsEn,
   ...valuesEn,
   ...bulkEn,
   ...sizesEn,

@@ -27,6 +27,7 @@ import { faultsZh } from '../features/sandbox/faults/texts/faults-zh.ts'
 import { keysZh } from '../features/keys/texts/keys-zh.ts'
 import { valuesZh } from '../features/keys/values/texts/values-zh.ts'
 import { bulkZh } from '../features/keys/bulk/texts/bulk-zh.ts'
+import { commandsZh } from '../features/keys/commands/texts/commands-zh.ts'
 import { comparingZh } from '../features/keys/compare/texts/compare-zh.ts'
 import { sizesZh } from '../features/keys/sizes/texts/sizes-zh.ts'
 import { metricsZh } from '../features/metrics/texts/metrics-zh.ts'
@@ -74,6 +75,7 @@ export const zhCN: Messages = {
   ...faultsZh,
   ...gossipZh,
   ...keysZh,
+  ...commandsZh,
   ...valuesZh,
   ...bulkZh,
   ...sizesZh,

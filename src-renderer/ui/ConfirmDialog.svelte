@@ -21,29 +21,31 @@
   const i18n = getLanguage()
   let isNamed = $state(false)
 
-  function confirm() {
+  function confirm(event: SubmitEvent) {
+    event.preventDefault()
     onclose()
     onconfirm()
   }
 </script>
 
 <Dialog {title} {lead} {testId} {onclose}>
-  {#if connection !== undefined}<TypedName
-      {connection}
-      testId="{testId}-name"
-      onjudged={(isRight) => (isNamed = isRight)}
-    />{/if}
-  <footer class="button-row">
-    <button type="button" class="button" onclick={onclose}>{i18n.messages.app.cancel}</button>
-    <button
-      type="button"
-      class="button primary"
-      class:danger={grave}
-      data-testid="{testId}-confirm"
-      disabled={connection !== undefined && !isNamed}
-      onclick={confirm}
-    >
-      {action}
-    </button>
-  </footer>
+  <form class="form-stack" onsubmit={confirm}>
+    {#if connection !== undefined}<TypedName
+        {connection}
+        testId="{testId}-name"
+        onjudged={(isRight) => (isNamed = isRight)}
+      />{/if}
+    <footer class="button-row">
+      <button type="button" class="button" onclick={onclose}>{i18n.messages.app.cancel}</button>
+      <button
+        type="submit"
+        class="button primary"
+        class:danger={grave}
+        data-testid="{testId}-confirm"
+        disabled={connection !== undefined && !isNamed}
+      >
+        {action}
+      </button>
+    </footer>
+  </form>
 </Dialog>

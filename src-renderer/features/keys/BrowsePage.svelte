@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { untrack } from 'svelte'
+  import { onMount, untrack } from 'svelte'
   import type { ConnectionInfo, KeyFilter } from '../../../src-main/contract/model.ts'
   import { formatClock } from '../../../src-main/shared/format.ts'
   import EmptyState from '../../ui/EmptyState.svelte'
   import { getApp } from '../../app/app-state.svelte.ts'
-  import { ALL_KEYS } from './keys.svelte.ts'
+  import { ALL_KEYS, REFRESH_INTERVALS_S } from './keys.svelte.ts'
   import { SCAN_SPEEDS } from '../../app/settings/settings.svelte.ts'
   import NewKeyDialog from './values/NewKeyDialog.svelte'
   import ValuePanel from './values/ValuePanel.svelte'
@@ -30,6 +30,12 @@
 
   $effect(() => {
     if (keys.needsScan && app.link === 'open' && app.topology !== undefined) untrack(() => keys.scanAgain())
+  })
+
+  // The keyboard stays where its user has put it, as in a terminal or among the tabs.
+  onMount(() => {
+    if (opened === undefined && document.querySelector(':focus-visible, dialog[open]') === null)
+      form?.querySelector('input')?.focus()
   })
 
   function search(event: Event) {
@@ -95,17 +101,18 @@
             {name}
             onchanged={() => void results?.readFacts(true)}
             onrenamed={(renamed) => replace(name, renamed)}
+            onduplicated={(copy) => replace(undefined, copy)}
             ongone={() => replace(name, undefined)}
           />
         {/key}
       {/if}
     </div>
   </div>
-  {#if results?.view?.progress !== undefined}
-    <div class="foot">
+  <div class="foot">
+    {#if results?.view?.progress !== undefined}
       <WalkStrip progress={results.view.progress} />
       <span class="text-note age" data-testid="keys-age">
-        {text.scannedAt(formatClock(results.startedAtMs).slice(0, 8))}
+        {text.scannedAt(formatClock(results.view.scannedAtMs).slice(0, 8))}
       </span>
       <select
         class="input"
@@ -117,8 +124,19 @@
       >
         {#each SCAN_SPEEDS as speed (speed)}<option value={speed}>{text.speeds[speed]}</option>{/each}
       </select>
-    </div>
-  {/if}
+    {/if}
+    <select
+      class="input last"
+      data-testid="keys-auto-refresh"
+      aria-label={text.autoRefresh}
+      title={text.autoRefresh}
+      bind:value={keys.refreshEveryS}
+    >
+      {#each REFRESH_INTERVALS_S as seconds (seconds)}<option value={seconds}>
+          {text.refreshEvery(seconds)}
+        </option>{/each}
+    </select>
+  </div>
 </div>
 {#if isMaking}
   <NewKeyDialog
@@ -167,6 +185,10 @@
     min-height: 22px;
     padding: 0 4px;
     font-size: var(--text-small);
+  }
+
+  .last {
+    margin-left: auto;
   }
 
   .age {

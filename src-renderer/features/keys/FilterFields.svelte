@@ -14,7 +14,7 @@
     onchange: (filter: KeyFilter | undefined) => void
   }
   const { filter, isCluster, testId = 'filter', recent = [], onchange }: Props = $props()
-  const TYPES = ['string', 'hash', 'list', 'set', 'zset', 'stream']
+  const TYPES = ['string', 'hash', 'list', 'set', 'zset', 'stream', 'ReJSON-RL', 'array', 'vectorset']
   const EXPIRIES = ['any', 'never', 'some', 60, 3600, 86400] as const
   const i18n = getLanguage()
   const text = $derived(i18n.messages.keys.filter)

@@ -3,8 +3,9 @@
   import { formatAddress } from '../../../src-main/shared/address.ts'
   import Icon from '../../ui/Icon.svelte'
   import ShardBadge from '../../ui/ShardBadge.svelte'
-  import { formatBytes, formatCount, formatSeconds } from '../../../src-main/shared/format.ts'
+  import { formatBytes, formatCount } from '../../../src-main/shared/format.ts'
   import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { formatTimeLeft } from './values/member-form.ts'
 
   const { row, facts }: { row: KeyRow | FolderRow; facts: KeyFacts | undefined } = $props()
   /** Deeper rows would leave no room for the name. */
@@ -12,9 +13,7 @@
   const i18n = getLanguage()
   const text = $derived(i18n.messages.keys)
   const isGone = $derived(facts?.type === 'none')
-  const timeLeft = $derived(
-    facts?.ttlMs === undefined || facts.ttlMs < 0 ? undefined : formatSeconds(Math.ceil(facts.ttlMs / 1000)),
-  )
+  const timeLeft = $derived(facts?.ttlMs === undefined || facts.ttlMs < 0 ? undefined : formatTimeLeft(facts.ttlMs))
 </script>
 
 <span class="indent" style:width="{14 * Math.min(row.depth, MAX_INDENTS)}px"></span>

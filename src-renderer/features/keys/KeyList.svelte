@@ -10,7 +10,7 @@
   import type { KeyResults } from './key-results.svelte.ts'
   import { ARRANGEMENTS } from './keys.svelte.ts'
   import ExactName from './ExactName.svelte'
-  import { jobEntries } from './key-menu.ts'
+  import { jobEntries, sortEntries } from './key-menu.ts'
   import KeyRows from './KeyRows.svelte'
   import OtherDatabases from './OtherDatabases.svelte'
   import SelectedKeys from './SelectedKeys.svelte'
@@ -37,11 +37,23 @@
   })
 
   $effect(() => {
+    const { sortedBy } = keys
+    untrack(() => void results.sort(sortedBy))
+  })
+
+  $effect(() => {
+    if (keys.refreshEveryS === 0) return
+    const timer = setInterval(() => document.hidden || void results.rescan(), 1000 * keys.refreshEveryS)
+    return () => clearInterval(timer)
+  })
+
+  $effect(() => {
     let ticks = 0
     const timer = setInterval(() => {
       if (document.hidden || results.failure !== undefined) return
       const isDue = ++ticks % TICKS_A_REFRESH === 0
-      const isGrowing = results.view?.state === 'scanning' || results.busyCount > 0
+      const isGrowing =
+        results.view?.state === 'scanning' || results.view?.ranking?.isMeasuring || results.busyCount > 0
       if (isDue || (isGrowing && ticks % TICKS_A_LOAD === 0)) void results.load()
       void results.readFacts(isDue)
     }, TICK_MS)
@@ -50,19 +62,42 @@
 </script>
 
 <div class="head">
+  <input
+    type="checkbox"
+    data-testid="keys-select-all"
+    aria-label={text.selectAll}
+    title={text.selectAll}
+    disabled={!view?.keyCount}
+    bind:checked={
+      () => results.selected.size > 0, (isChecked) => (isChecked ? void results.selectAll() : results.selected.clear())
+    }
+    indeterminate={results.selected.size > 0 && results.selected.size < (view?.keyCount ?? 0)}
+  />
   <strong class="truncate" data-testid="keys-count" data-state={view?.state}>{count ?? ''}</strong>
   <div class="segmented" role="group" aria-label={text.arrangement}>
     {#each ARRANGEMENTS as each (each)}
       <button
         type="button"
         data-testid="keys-{each}"
-        aria-pressed={keys.arrangement === each}
+        aria-pressed={(keys.sortedBy === undefined ? keys.arrangement : 'flat') === each}
         onclick={() => keys.arrange(each)}
       >
         {text[each]}
       </button>
     {/each}
   </div>
+  <button
+    type="button"
+    class="icon-button"
+    data-testid="keys-sort"
+    aria-haspopup="menu"
+    aria-label={text.sort}
+    title={text.sort}
+    onclick={({ currentTarget }) =>
+      app.menu.open({ label: text.sort, entries: sortEntries(app), at: below(currentTarget), opener: currentTarget })}
+  >
+    <Icon name="sort" />
+  </button>
   {#if view?.state === 'scanning'}
     <button
       type="button"
@@ -124,6 +159,14 @@
 {:else if view?.state === 'full'}
   <p class="note">{text.full}</p>
 {/if}
+{#if view?.ranking !== undefined}
+  {@const { by, isMeasuring, unknownCount } = view.ranking}
+  <p class="note" class:plain={unknownCount === 0} role="status" data-testid="keys-sorted" data-measuring={isMeasuring}>
+    {text.sorts[by]}{#if isMeasuring}
+      · {text.measured(formatCount(view.rowCount))}{/if}{#if unknownCount > 0}
+      · {text.notMeasured(formatCount(unknownCount))}{/if}
+  </p>
+{/if}
 <ExactName {results} />
 <div class="body">
   {#if results.failure !== undefined}
@@ -132,12 +175,7 @@
     <KeyRows {connection} {results} />
   {:else if view?.state === 'ended' && view.progress === undefined}
     <EmptyState icon="search" title={text.noSuchName}>
-      <button
-        type="button"
-        class="button"
-        data-testid="keys-search-inside"
-        onclick={() => keys.searchInside(filter.pattern)}
-      >
+      <button type="button" class="button" data-testid="keys-search-inside" onclick={() => keys.searchInside(filter)}>
         {text.searchInside}
       </button>
     </EmptyState>
@@ -182,6 +220,16 @@
     gap: var(--space-2);
     background: var(--warn-soft);
     font-size: var(--text-small);
+  }
+
+  .note.plain {
+    background: var(--surface-sunken);
+  }
+
+  .head input {
+    flex: none;
+    margin: 0 6px 0 0;
+    accent-color: var(--accent);
   }
 
   .body {

@@ -89,6 +89,7 @@
     const name = keyOf(cursor.row ?? results.rowAt(active))
     const names = results.selected.size > 0 ? [...results.selected] : name === undefined ? [] : [name]
     if (key === ' ' && (ctrlKey || metaKey)) toggle(active)
+    else if (key === 'a' && (ctrlKey || metaKey)) void results.selectAll()
     else if (key === 'Escape' && results.selected.size > 0) results.selected.clear()
     else if (connection.readOnly) return false
     else if ((key === 'Delete' || (key === 'Backspace' && metaKey)) && names.length > 0) results.toDelete = names

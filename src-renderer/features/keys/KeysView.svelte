@@ -7,6 +7,7 @@
   import { KEY_PAGES } from './keys.svelte.ts'
   import BulkDialogs from './bulk/BulkDialogs.svelte'
   import BulkPage from './bulk/BulkPage.svelte'
+  import CommandsPage from './commands/CommandsPage.svelte'
   import ComparePage from './compare/ComparePage.svelte'
   import RdbPage from './sizes/RdbPage.svelte'
   import SizesPage from './sizes/SizesPage.svelte'
@@ -58,6 +59,8 @@
         <RdbPage />
       {:else if keys.page === 'sizes'}
         <SizesPage connection={shown} />
+      {:else if keys.page === 'commands'}
+        <CommandsPage connection={shown} />
       {:else if keys.page === 'bulk'}
         <BulkPage connection={shown} />
       {:else if keys.page === 'compare'}

@@ -29,6 +29,20 @@ export function jobEntries(
   }))
 }
 
+export function sortEntries({ keys, messages }: App): MenuEntry[] {
+  const sorts = [
+    [undefined, 'list'],
+    ['size', 'chart'],
+    ['expiry', 'hourglass'],
+  ] as const
+  return sorts.map(([by, icon]) => ({
+    id: `keys-sort-${by ?? 'name'}`,
+    label: messages.keys.sorts[by ?? 'name'],
+    icon: by === keys.sortedBy ? 'check' : icon,
+    run: () => (keys.sortedBy = by),
+  }))
+}
+
 export function rowEntries(
   app: App,
   connection: ConnectionInfo,
@@ -58,7 +72,7 @@ export function rowEntries(
 
 /** On a key of the selection, deleting takes all of it. */
 function editEntries(
-  { keys, messages }: App,
+  { keys, messages, values }: App,
   { readOnly }: ConnectionInfo,
   results: KeyResults,
   name: string,
@@ -67,6 +81,19 @@ function editEntries(
   const whyNot = readOnly ? text.readOnly : undefined
   const names = results.selected.has(name) ? [...results.selected] : [name]
   return [
+    {
+      id: 'keys-copy-commands',
+      label: text.row.asCommands,
+      icon: 'terminal',
+      run: () => void values.copyAsCommands({ ...results.address, key: name }),
+    },
+    {
+      id: 'keys-duplicate',
+      label: text.row.duplicate,
+      icon: 'duplicate',
+      whyNot,
+      run: () => keys.ask(name, 'duplicate'),
+    },
     { id: 'keys-rename', label: text.row.rename, icon: 'edit', whyNot, run: () => keys.ask(name, 'rename') },
     { id: 'keys-set-expiry', label: text.row.expiry, icon: 'clock', whyNot, run: () => keys.ask(name, 'expiry') },
     {

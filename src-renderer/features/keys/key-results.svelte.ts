@@ -1,6 +1,6 @@
 import { SvelteSet } from 'svelte/reactivity'
 import type { Result } from '../../../src-main/contract/errors.ts'
-import type { FolderRow, KeyFacts, KeyListView, KeyRow } from '../../../src-main/contract/keys.ts'
+import type { FolderRow, KeyFacts, KeyListView, KeyMeasure, KeyRow } from '../../../src-main/contract/keys.ts'
 import type { KeyFilter } from '../../../src-main/contract/model.ts'
 import type { RowWindow } from '../../ui/row-window.ts'
 import type { KeyspaceAddress } from '../connect/connections.svelte.ts'
@@ -9,6 +9,7 @@ import type { FeatureContext } from '../../app/feature-context.ts'
 /** Rows above and below those in sight, so that scrolling a little shows no gap. */
 const SPARE_ROWS = 50
 const MAX_ROWS = 300
+const MAX_SELECTED = 1000
 
 export type RowName = Pick<KeyRow | FolderRow, 'kind' | 'name'>
 
@@ -22,7 +23,6 @@ interface Search {
 export class KeyResults {
   readonly address: KeyspaceAddress
   readonly filter: KeyFilter
-  readonly startedAtMs = Date.now()
   /** The names of the keys that the user has selected. */
   readonly selected = new SvelteSet<string>()
   /** Those that the user is being asked about. */
@@ -98,9 +98,11 @@ export class KeyResults {
   #take(view: KeyListView): void {
     const hasJustEnded = view.state === 'ended' && this.view?.state !== 'ended'
     this.view = view
-    if (!hasJustEnded || view.progress !== undefined) return
-    if (view.keyCount === 0) this.#onLookedUp(undefined)
-    else if (view.keyCount === 1)
+    if (!hasJustEnded) return
+    // With a type, an expiry or a slot, it takes a scan to look for a name.
+    const isName = view.progress === undefined || /^[^*?[]+$/.test(this.filter.pattern)
+    if (view.keyCount === 0 && isName && view.progress?.isComplete !== false) this.#onLookedUp(undefined)
+    else if (view.keyCount === 1 && view.progress === undefined)
       this.#onLookedUp(view.rows.find(({ kind }) => kind === 'key')?.name ?? this.filter.pattern)
   }
 
@@ -148,6 +150,26 @@ export class KeyResults {
 
   arrange(separator: string | undefined): Promise<void> {
     return this.#change((searchId) => this.#around.bridge.call('keys.arrange', { searchId, separator }))
+  }
+
+  sort(by: KeyMeasure | undefined): Promise<void> {
+    return this.#change((searchId) => this.#around.bridge.call('keys.sort', { searchId, by }))
+  }
+
+  async rescan(): Promise<void> {
+    const searchId = await this.#searchId
+    if (searchId !== undefined) this.#valueOf(await this.#around.bridge.call('keys.rescan', { searchId }))
+  }
+
+  /** Also those in closed folders. */
+  async selectAll(): Promise<void> {
+    const { bridge, language, notices } = this.#around
+    const searchId = await this.#searchId
+    const names = searchId && this.#valueOf(await bridge.call('keys.names', { searchId, most: MAX_SELECTED }))
+    if (names === null) notices.fail({ code: 'REFUSED', message: language.messages.keys.tooManyToSelect(MAX_SELECTED) })
+    if (!names) return
+    this.selected.clear()
+    for (const name of names) this.selected.add(name)
   }
 
   fold(folder: string, isOpen: boolean): Promise<void> {

@@ -1,27 +1,37 @@
 import { createContext } from 'svelte'
+import type { KeyMeasure } from '../../../src-main/contract/keys.ts'
 import type { KeyFilter } from '../../../src-main/contract/model.ts'
-import { keyspaceId } from '../connect/connections.svelte.ts'
+import { type KeyspaceAddress, keyspaceId } from '../connect/connections.svelte.ts'
+import { CommandDraft } from './commands/command-draft.svelte.ts'
 import { KeyResults } from './key-results.svelte.ts'
 import { recall, remember } from '../../app/remembered.ts'
 import type { FeatureContext } from '../../app/feature-context.ts'
 
-export const KEY_PAGES = ['browse', 'sizes', 'bulk', 'compare'] as const
+export const KEY_PAGES = ['browse', 'commands', 'sizes', 'bulk', 'compare'] as const
 export const ARRANGEMENTS = ['tree', 'flat'] as const
+export const REFRESH_INTERVALS_S = [0, 5, 30, 60] as const
 const MAX_RECENT = 20
 export const ALL_KEYS: KeyFilter = { pattern: '' }
+
+export type KeyDialog = 'rename' | 'expiry' | 'duplicate'
 
 /** The tab Keys: its page, the search in its list, and the key that is open. */
 export class Keys {
   page = $state<(typeof KEY_PAGES)[number]>('browse')
   arrangement = $state(recall('keyArrangement', ARRANGEMENTS) ?? 'tree')
+  /** Undefined sorts by name. Measuring costs the servers a command for each key, so this is not stored, nor is the refresh. */
+  sortedBy = $state<KeyMeasure>()
+  /** 0 for never. */
+  refreshEveryS = $state<(typeof REFRESH_INTERVALS_S)[number]>(0)
   /** What the open key is to ask as soon as it is read. */
-  wanted = $state.raw<{ readonly name: string; readonly what: 'rename' | 'expiry' } | undefined>(undefined)
+  wanted = $state.raw<{ readonly name: string; readonly what: KeyDialog } | undefined>(undefined)
   /** The latest searches, newest first. Names may be anybody's data, so they are not stored. */
   recentPatterns = $state.raw<readonly string[]>([])
   #results = $state.raw<KeyResults | undefined>(undefined)
   #isOutdated = $state(false)
   #opened = $state.raw<{ readonly keyspaceId: string | undefined; readonly name: string } | undefined>(undefined)
   readonly #around: FeatureContext
+  readonly #commandDrafts: Record<string, CommandDraft> = {}
 
   constructor(around: FeatureContext) {
     this.#around = around
@@ -56,7 +66,12 @@ export class Keys {
 
   arrange(arrangement: (typeof ARRANGEMENTS)[number]): void {
     this.arrangement = arrangement
+    if (arrangement === 'tree') this.sortedBy = undefined
     remember('keyArrangement', arrangement)
+  }
+
+  commandsAt(address: KeyspaceAddress): CommandDraft {
+    return (this.#commandDrafts[keyspaceId(address)] ??= new CommandDraft(this.#around, address, () => this.outdate()))
   }
 
   /** Turns to the list and opens a key. */
@@ -66,7 +81,7 @@ export class Keys {
   }
 
   /** Opens a key together with one of its dialogs. */
-  ask(name: string, what: 'rename' | 'expiry'): void {
+  ask(name: string, what: KeyDialog): void {
     this.results?.selected.clear()
     this.opened = name
     this.wanted = { name, what }
@@ -83,13 +98,13 @@ export class Keys {
     const { pattern } = filter
     if (pattern !== '')
       this.recentPatterns = [pattern, ...this.recentPatterns.filter((each) => each !== pattern)].slice(0, MAX_RECENT)
-    this.search(filter, () => (hasDraft(pattern) ? (this.opened = pattern) : this.searchInside(pattern)))
+    this.search(filter, () => (hasDraft(pattern) ? (this.opened = pattern) : this.searchInside(filter)))
   }
 
-  searchInside(name: string): void {
+  searchInside({ pattern: name, ...filter }: KeyFilter): void {
     // A backslash that escapes nothing is part of the name.
     const escaped = name.replace(/\\[*?[\]\\]?/g, (found) => (found.length === 1 ? '\\\\' : found))
-    this.search({ pattern: /^".*"$/.test(name) ? `"*${name.slice(1, -1)}*"` : `*${escaped}*` })
+    this.search({ ...filter, pattern: /^".*"$/.test(name) ? `"*${name.slice(1, -1)}*"` : `*${escaped}*` })
   }
 
   scanAgain(): void {
@@ -104,6 +119,7 @@ export class Keys {
   #begin(filter: KeyFilter, onLookedUp?: (name: string | undefined) => void): void {
     const { selectedId } = this.#around.connections
     if (selectedId === undefined) return
+    if (this.#results?.address.connectionId !== selectedId) [this.sortedBy, this.refreshEveryS] = [undefined, 0]
     const results: KeyResults = new KeyResults(
       this.#around,
       { address: this.#around.connections.addressOf(selectedId), filter, separator: this.separator },

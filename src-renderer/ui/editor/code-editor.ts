@@ -13,7 +13,9 @@ export type { Text }
 
 export interface EditorOptions {
   readonly text: Text
-  readonly isJson: boolean
+  readonly isJson?: boolean
+  /** For another language. */
+  readonly extension?: Extension
   readonly label: string
   readonly testId: string
   /** The words of the search panel, by their English ones. */
@@ -42,6 +44,28 @@ export class CodeEditor {
 
   set isLocked(isLocked: boolean) {
     this.#view.dispatch({ effects: this.#lock.reconfigure(EditorState.readOnly.of(isLocked)) })
+  }
+
+  /** Undo brings the old text back. */
+  replace(text: Text): void {
+    this.#view.dispatch({
+      changes: { from: 0, to: this.#view.state.doc.length, insert: text },
+      selection: { anchor: 0 },
+    })
+  }
+
+  /** The lines that the selection touches, at their line numbers; all without a selection. */
+  get selectedLines(): Text {
+    const { doc, selection } = this.#view.state
+    if (selection.main.empty) return doc
+    const [first, last] = [doc.lineAt(selection.main.from), doc.lineAt(selection.main.to - 1)]
+    return Text.of(Array<string>(first.number).fill('')).append(doc.slice(first.from, last.to))
+  }
+
+  goToLine(line: number): void {
+    const { doc } = this.#view.state
+    this.#view.dispatch({ selection: { anchor: doc.line(Math.min(line, doc.lines)).from }, scrollIntoView: true })
+    this.focus()
   }
 
   focus(): void {
@@ -76,7 +100,8 @@ function extensionsOf(options: EditorOptions): Extension {
     search({ top: true, literal: true }),
     EditorView.lineWrapping,
     EditorView.domEventHandlers({ beforeinput: typeOverSelection }),
-    options.isJson
+    options.extension ?? [],
+    options.isJson === true
       ? [json(), syntaxHighlighting(HIGHLIGHTS), foldGutter(), bracketMatching(), indentOnInput(), shownEscapes]
       : [],
     keymap.of([submit, ...defaultKeymap, ...historyKeymap, ...searchKeymap, ...foldKeymap]),

@@ -29,11 +29,19 @@ export const THEME = EditorView.theme({
   '.cm-searchMatch-selected': { background: 'var(--warn-soft)', outline: '1px solid var(--warn)' },
   '&.cm-focused .cm-matchingBracket': { background: 'var(--accent-soft)' },
   '.cm-specialChar': { color: 'var(--bad)' },
+  '.cm-placeholder': { color: 'var(--ink-faint)' },
+  '.cm-tooltip': CONTROL,
+  '.cm-tooltip.cm-tooltip-autocomplete > ul': { maxWidth: '420px', fontFamily: 'inherit' },
+  '.cm-tooltip-autocomplete ul li[aria-selected]': { background: 'var(--accent-soft)', color: 'var(--ink)' },
+  '.cm-completionDetail': { color: 'var(--ink-soft)', fontStyle: 'normal' },
+  '.cm-line-note': { marginLeft: '2ch', color: 'var(--ink-faint)', fontFamily: 'var(--sans)', userSelect: 'none' },
+  '.cm-line-note.bad': { color: 'var(--bad)' },
   '.cm-escape': { textDecoration: 'underline dotted' },
 })
 
 export const HIGHLIGHTS = HighlightStyle.define([
-  { tag: tags.propertyName, color: 'var(--accent-strong)' },
+  { tag: tags.comment, color: 'var(--ink-faint)' },
+  { tag: [tags.propertyName, tags.keyword], color: 'var(--accent-strong)' },
   { tag: tags.number, color: 'var(--redirect)' },
   { tag: [tags.bool, tags.null], color: 'var(--ask)' },
 ])

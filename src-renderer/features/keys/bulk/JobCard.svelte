@@ -9,6 +9,7 @@
   import { isRunning, getBulk } from './bulk.svelte.ts'
   import FilterWords from '../FilterWords.svelte'
   import WalkStrip from '../WalkStrip.svelte'
+  import ExportDownload from './ExportDownload.svelte'
   import JobProblems from './JobProblems.svelte'
   import JobTally from './JobTally.svelte'
   import RemarkList from './RemarkList.svelte'
@@ -110,6 +111,7 @@
         text={() => saved.path}
         label={i18n.messages.app.copy}
       />
+      {#if !isRunning(job)}<ExportDownload jobId={job.jobId} {saved} />{/if}
     </p>
   {/if}
   {#if job.listedCount > 0}<JobProblems {job} />{/if}

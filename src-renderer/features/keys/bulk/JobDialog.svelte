@@ -3,6 +3,8 @@
   import type { BulkOrder } from '../../../../src-main/contract/bulk.ts'
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
   import { formatAddress, displayAddress } from '../../../../src-main/shared/address.ts'
+  import type { MessageCode } from '../../../../src-main/contract/messages.ts'
+  import { isCoded } from '../../../../src-main/shared/message.ts'
   import Dialog from '../../../ui/Dialog.svelte'
   import Failure from '../../../ui/Failure.svelte'
   import { takesAllKeys } from '../key-filter.ts'
@@ -64,6 +66,17 @@
       !bulk.isStarting,
   )
 
+  const isCommandList = $derived.by(() => {
+    const refusal = bulk.preview?.file?.refusal
+    return isCoded(refusal) && refusal.code === ('file.commandList' satisfies MessageCode)
+  })
+
+  function openInCommands() {
+    app.keys.commandsAt(source).waitingFile = bulk.proposal?.file
+    app.keys.page = 'commands'
+    bulk.dismiss()
+  }
+
   function firstTarget(): KeyspaceAddress {
     if (proposed.kind !== 'copy') return source
     const { db, group } = proposed.targetKeyspace ?? source.keyspace
@@ -118,9 +131,21 @@
     {#if bulk.failure !== undefined}<Failure failure={bulk.failure} testId="bulk-failure" />{/if}
     <footer class="button-row">
       <button type="button" class="button" onclick={() => bulk.dismiss()}>{app.messages.app.cancel}</button>
-      <button type="submit" class="button primary" class:danger={isGrave} data-testid="bulk-start" disabled={!mayStart}>
-        {text.actions[kind]}
-      </button>
+      {#if isCommandList}
+        <button type="button" class="button primary" data-testid="bulk-to-commands" onclick={openInCommands}>
+          {text.openInCommands}
+        </button>
+      {:else}
+        <button
+          type="submit"
+          class="button primary"
+          class:danger={isGrave}
+          data-testid="bulk-start"
+          disabled={!mayStart}
+        >
+          {text.actions[kind]}
+        </button>
+      {/if}
     </footer>
   </form>
 </Dialog>

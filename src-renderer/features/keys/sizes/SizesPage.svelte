@@ -1,12 +1,19 @@
 <script lang="ts">
+  import { onMount } from 'svelte'
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
+  import type { SizeHistograms, TrackedKeys } from '../../../../src-main/contract/sizes.ts'
+  import { getApp } from '../../../app/app-state.svelte.ts'
   import { getLayout } from '../../../app/layout.svelte.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { getMetrics } from '../../metrics/metrics.svelte.ts'
+  import { getKeyspace } from '../keyspace-context.ts'
+  import { PolledReport } from '../polled-report.svelte.ts'
+  import HistogramTable from './HistogramTable.svelte'
   import KeyTable from './KeyTable.svelte'
   import NodeNote from './NodeNote.svelte'
   import SkewTables from './SkewTables.svelte'
   import SurveyFrame from './SurveyFrame.svelte'
+  import TrackedKeysTable from './TrackedKeysTable.svelte'
   import { getSizes } from './sizes.svelte.ts'
 
   const { connection }: { connection: ConnectionInfo } = $props()
@@ -21,13 +28,35 @@
   let chosenType = $state('')
   const type = $derived(types.includes(chosenType) ? chosenType : '')
 
+  const address = getKeyspace()
+  const { bridge } = getApp()
+  const tracked = new PolledReport<TrackedKeys>()
+  let histograms = $state.raw<SizeHistograms | null>()
+
+  onMount(() => {
+    // Where that fails, the survey says why.
+    void bridge.call('sizes.histograms', address).then((result) => (histograms = result.ok ? result.value : null))
+    return tracked.watch(() => bridge.call('sizes.hotKeys', address))
+  })
+
   function showMonitor() {
     metrics.page = 'monitor'
     layout.view = 'figures'
   }
 </script>
 
-<SurveyFrame {connection}>
+{#snippet withoutScan()}
+  <div class="cards">
+    {#if histograms}<HistogramTable {histograms} />{/if}
+    {#if tracked.value}<TrackedKeysTable
+        tracked={tracked.value}
+        isReadOnly={connection.readOnly}
+        onstarted={() => tracked.refresh()}
+      />{/if}
+  </div>
+{/snippet}
+
+<SurveyFrame {connection} extra={histograms || tracked.value ? withoutScan : undefined}>
   {#snippet children(report)}
     {@const uncounted = report.shards.filter(({ limits }) => limits?.countsUses === false)}
     {@const emptyText = report.keyCount === 0 ? text.nothing : undefined}

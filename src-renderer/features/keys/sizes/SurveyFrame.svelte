@@ -17,12 +17,18 @@
   import OriginSelect from './OriginSelect.svelte'
   import { getSizes } from './sizes.svelte.ts'
 
-  /** `hasMenu`: the page around it has no menu of databases. */
+  /** `hasMenu`: the page around it has no menu of databases. `extra` is shown with and without a survey. */
   const {
     connection,
     hasMenu = false,
+    extra,
     children: tables,
-  }: { connection: ConnectionInfo; hasMenu?: boolean; children: Snippet<[SizeReport]> } = $props()
+  }: {
+    connection: ConnectionInfo
+    hasMenu?: boolean
+    extra?: Snippet | undefined
+    children: Snippet<[SizeReport]>
+  } = $props()
   const MAX_TROUBLES = 6
   const sizes = getSizes()
   const i18n = getLanguage()
@@ -64,7 +70,7 @@
 
 <JobPage
   onsubmit={() => void (isRunning ? sizes.stop(connectionId) : sizes.start(connectionId))}
-  empty={report === undefined ? empty : undefined}
+  empty={report === undefined && extra === undefined ? empty : undefined}
 >
   {#snippet fields()}
     {#if hasMenu}<KeyspaceMenu {connection} />{:else}<OriginSelect />{/if}
@@ -109,6 +115,10 @@
       {#if troubled.length > MAX_TROUBLES}<p class="warn">{text.moreNodes(troubled.length - MAX_TROUBLES)}</p>{/if}
     </div>
     {@render tables(report)}
+    {@render extra?.()}
+  {:else}
+    {@render extra?.()}
+    <div>{@render empty()}</div>
   {/if}
 </JobPage>
 

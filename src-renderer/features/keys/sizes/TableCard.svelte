@@ -14,7 +14,7 @@
     isEmpty: boolean
     /** What to say instead of an empty table. */
     emptyText?: string | undefined
-    onsave: () => void
+    onsave?: () => void
     tools?: Snippet
     notes?: Snippet
     /** The rows. */
@@ -29,16 +29,16 @@
   <div class="top">
     <h3 class="text-body flex-fill" {id}>{heading}</h3>
     {@render tools?.()}
-    <button
-      type="button"
-      class="icon-button"
-      data-testid="{testId}-save"
-      aria-label={i18n.messages.sizes.save(heading)}
-      disabled={isEmpty}
-      onclick={onsave}
-    >
-      <Icon name="disk" />CSV
-    </button>
+    {#if onsave}<button
+        type="button"
+        class="icon-button"
+        data-testid="{testId}-save"
+        aria-label={i18n.messages.sizes.save(heading)}
+        disabled={isEmpty}
+        onclick={onsave}
+      >
+        <Icon name="disk" />CSV
+      </button>{/if}
   </div>
   {#if hint}<p class="text-faint text-small"><WithTerms text={hint} /></p>{/if}
   {@render notes?.()}

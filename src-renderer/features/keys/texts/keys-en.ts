@@ -2,7 +2,13 @@ const keys = (count: string) => (count === '1' ? '1 key' : `${count} keys`)
 
 export const keysEn = {
   keys: {
-    pages: { browse: 'Browse', sizes: 'Big and hot keys', bulk: 'Bulk work', compare: 'Compare' },
+    pages: {
+      browse: 'Browse',
+      commands: 'Run commands',
+      sizes: 'Big and hot keys',
+      bulk: 'Bulk work',
+      compare: 'Compare',
+    },
     filter: {
       pattern: 'Name or pattern',
       patternExample: 'A name, or a pattern such as user:*',
@@ -94,6 +100,15 @@ export const keysEn = {
     tree: 'Tree',
     flat: 'List',
     refresh: 'Scan again',
+    sort: 'Sort',
+    sorts: { name: 'By name', size: 'Largest first', expiry: 'Soonest expiry first' },
+    measured: (count: string) => `${count} measured so far`,
+    notMeasured: (count: string) => `${keys(count)} could not be measured; they come last`,
+    autoRefresh: 'Refresh the list and the open value',
+    refreshEvery: (seconds: number) => (seconds === 0 ? 'No auto-refresh' : `Refresh every ${seconds} s`),
+    selectAll: 'Select all keys found',
+    tooManyToSelect: (most: number) =>
+      `Up to ${most} keys can be selected, without very long names. Bulk work takes any number by a pattern.`,
     newKey: 'New key',
     bulk: 'Work on all keys of this search',
     counts: {
@@ -124,6 +139,8 @@ export const keysEn = {
     copyName: 'Copy the name',
     copyNames: 'Copy the names',
     row: {
+      asCommands: 'Copy as commands',
+      duplicate: 'Duplicate…',
       rename: 'Rename…',
       expiry: 'Set the expiry…',
       delete: 'Delete…',

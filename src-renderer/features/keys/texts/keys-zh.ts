@@ -2,7 +2,7 @@ import type { keysEn } from './keys-en.ts'
 
 export const keysZh: typeof keysEn = {
   keys: {
-    pages: { browse: '浏览', sizes: '大键与热键', bulk: '批量操作', compare: '比较' },
+    pages: { browse: '浏览', commands: '运行命令', sizes: '大键与热键', bulk: '批量操作', compare: '比较' },
     filter: {
       pattern: '键名或模式',
       patternExample: '键名，或 user:* 这样的模式',
@@ -83,6 +83,14 @@ export const keysZh: typeof keysEn = {
     tree: '树',
     flat: '列表',
     refresh: '重新扫描',
+    sort: '排序',
+    sorts: { name: '按名称', size: '最大的在前', expiry: '最早过期的在前' },
+    measured: (count) => `已测量 ${count} 个`,
+    notMeasured: (count) => `有 ${count} 个键无法测量，排在最后`,
+    autoRefresh: '刷新列表和打开的值',
+    refreshEvery: (seconds) => (seconds === 0 ? '不自动刷新' : `每 ${seconds} 秒刷新`),
+    selectAll: '选择找到的所有键',
+    tooManyToSelect: (most) => `最多可以选择 ${most} 个键，且名称不能过长。批量操作可以按模式处理任意数量的键。`,
     newKey: '新建键',
     bulk: '批量处理本次搜索的所有键',
     counts: {
@@ -112,7 +120,14 @@ export const keysZh: typeof keysEn = {
     chooseHint: '它的值会显示在这里。在列表中，方向键用于移动和展开文件夹，回车键用于打开键。',
     copyName: '复制名称',
     copyNames: '复制这些名称',
-    row: { rename: '重命名…', expiry: '设置过期时间…', delete: '删除…', deleteMany: (count) => `删除 ${count} 个键…` },
+    row: {
+      asCommands: '复制为命令',
+      duplicate: '创建副本…',
+      rename: '重命名…',
+      expiry: '设置过期时间…',
+      delete: '删除…',
+      deleteMany: (count) => `删除 ${count} 个键…`,
+    },
     selected: (count) => `已选 ${count} 个`,
     selectNone: '取消选择',
     tooFarApart: '这些行相距太远，无法一次选中。批量操作可以按模式处理任意数量的键。',

@@ -5,6 +5,7 @@
   import type { OpenKey } from './open-key.svelte.ts'
   import MemberDetail from './MemberDetail.svelte'
   import MemberTable from './MemberTable.svelte'
+  import StreamDialog, { type StreamAction } from './StreamDialog.svelte'
   import StreamGroups from './StreamGroups.svelte'
 
   const { open, type, isReadOnly }: { open: OpenKey; type: CollectionType; isReadOnly: boolean } = $props()
@@ -12,6 +13,7 @@
   const words = $derived(i18n.messages.values)
   let place = $state.raw<Place | undefined>(untrack(() => open.draft?.place))
   let page = $state<'entries' | 'groups'>('entries')
+  let action = $state.raw<StreamAction>()
   let opener: Element | null = null
 
   function show(chosen: Place) {
@@ -26,7 +28,7 @@
   }
 </script>
 
-{#if place !== undefined && place.type !== 'string'}
+{#if place !== undefined && place.type !== 'string' && place.type !== 'ReJSON-RL'}
   <MemberDetail {open} {place} {isReadOnly} onmove={(to) => (place = to)} onback={back} />
 {/if}
 <!-- It is only hidden, so that it is still on its page when the user comes back. -->
@@ -43,14 +45,38 @@
             {words[each]}
           </button>{/each}
       </div>
+      <span class="rest"></span>
+      {#if page === 'groups'}
+        <button
+          type="button"
+          class="button"
+          disabled={isReadOnly}
+          data-testid="stream-new-group"
+          onclick={() => (action = { kind: 'createGroup' })}
+        >
+          {words.streams.createGroup.title}
+        </button>
+      {:else}
+        <button
+          type="button"
+          class="button"
+          disabled={isReadOnly}
+          data-testid="stream-trim"
+          onclick={() => (action = { kind: 'trim' })}
+        >
+          {words.streams.trim.action}…
+        </button>
+      {/if}
     </div>
   {/if}
   {#if page === 'groups'}
-    <StreamGroups {open} {isReadOnly} onopen={show} />
+    <StreamGroups {open} {isReadOnly} onopen={show} onask={(asked) => (action = asked)} />
   {:else}
     <MemberTable {open} {type} {isReadOnly} onopen={show} />
   {/if}
 </div>
+
+{#if action !== undefined}<StreamDialog {open} {action} onclose={() => (action = undefined)} />{/if}
 
 <style>
   .members {

@@ -2,15 +2,15 @@
   import { untrack } from 'svelte'
   import type { GroupDetail, Place } from '../../../../src-main/contract/values.ts'
   import Failure from '../../../ui/Failure.svelte'
-  import Icon from '../../../ui/Icon.svelte'
   import Term from '../../../ui/Term.svelte'
   import DataTable from '../../../ui/DataTable.svelte'
   import { formatTimeLeft } from './member-form.ts'
   import { formatCount } from '../../../../src-main/shared/format.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { Latest, type OpenKey } from './open-key.svelte.ts'
-  import EditDialog from './EditDialog.svelte'
   import Pager from './Pager.svelte'
+  import RowTool from './RowTool.svelte'
+  import type { StreamAction } from './StreamDialog.svelte'
   import { getValues } from './values.svelte.ts'
 
   const {
@@ -18,13 +18,19 @@
     group,
     isReadOnly,
     onopen,
-  }: { open: OpenKey; group: string; isReadOnly: boolean; onopen: (place: Place) => void } = $props()
+    onask,
+  }: {
+    open: OpenKey
+    group: string
+    isReadOnly: boolean
+    onopen: (place: Place) => void
+    onask: (action: StreamAction) => void
+  } = $props()
   const i18n = getLanguage()
   const values = getValues()
   const words = $derived(i18n.messages.values)
   const latest = new Latest<GroupDetail>()
   let cursors = $state.raw<readonly (string | undefined)[]>([undefined])
-  let askedId = $state<string>()
 
   $effect(() => {
     void open.revision
@@ -41,7 +47,11 @@
     <DataTable sticky fixed nowrap padding="0 4px 0 12px" class="value-table" aria-label={words.consumers}>
       <thead>
         <tr>
-          <th>{words.consumer}</th><th class="number">{words.pending}</th><th class="number time">{words.idle}</th>
+          <th>{words.consumer}</th><th class="number">{words.pending}</th><th class="number time">{words.idle}</th><th
+            class="tool"
+          >
+            <span class="visually-hidden">{words.actions}</span>
+          </th>
         </tr>
       </thead>
       <tbody>
@@ -51,6 +61,17 @@
               class="number"
             >
               {formatTimeLeft(idleMs)}
+            </td>
+            <td class="tool">
+              <RowTool
+                icon="trash"
+                label={words.remove}
+                subject={name}
+                {isReadOnly}
+                whyNot={pendingCount > 0 ? words.consumerIsBusy : undefined}
+                testId="consumer-remove"
+                onuse={() => onask({ kind: 'removeConsumer', group, consumer: name })}
+              />
             </td>
           </tr>
         {/each}
@@ -71,7 +92,7 @@
             class="number count"
           >
             {words.deliveries}
-          </th><th class="tool"><span class="visually-hidden">{words.acknowledge}</span></th>
+          </th><th class="tool"><span class="visually-hidden">{words.actions}</span></th>
         </tr>
       </thead>
       <tbody>
@@ -86,17 +107,21 @@
             <td class="number">{formatTimeLeft(idleMs)}</td>
             <td class="number">{formatCount(deliveryCount)}</td>
             <td class="tool">
-              <button
-                type="button"
-                class="icon-button"
-                aria-label="{words.acknowledge} {id}"
-                title={isReadOnly ? i18n.messages.errors.READ_ONLY : words.acknowledge}
-                disabled={isReadOnly}
-                data-testid="pending-acknowledge"
-                onclick={() => (askedId = id)}
-              >
-                <Icon name="check" size={14} />
-              </button>
+              <RowTool
+                icon="exchange"
+                label={words.streams.claim.action}
+                subject={id}
+                {isReadOnly}
+                testId="pending-claim"
+                onuse={() => onask({ kind: 'claim', group, id, seenIdleMs: idleMs })}
+              /><RowTool
+                icon="check"
+                label={words.streams.acknowledge.action}
+                subject={id}
+                {isReadOnly}
+                testId="pending-acknowledge"
+                onuse={() => onask({ kind: 'acknowledge', group, id })}
+              />
             </td>
           </tr>
         {/each}
@@ -112,20 +137,6 @@
     isLoading={latest.isLoading}
     rowCount={pending.length}
   />
-{/if}
-
-{#if askedId !== undefined}
-  {@const id = askedId}
-  <EditDialog
-    key={open.address.key}
-    title={words.acknowledgeTitle}
-    lead={words.acknowledgeLead}
-    action={words.acknowledge}
-    run={() => open.edit({ kind: 'acknowledge', group, id })}
-    onclose={() => (askedId = undefined)}
-  >
-    <p class="mono">{id}</p>
-  </EditDialog>
 {/if}
 
 <style>
@@ -144,10 +155,5 @@
 
   th.number.count {
     width: 86px;
-  }
-
-  :global(.value-table) .tool {
-    width: 36px;
-    padding: 0;
   }
 </style>

@@ -7,14 +7,17 @@
   import { formatTimeLeft } from './member-form.ts'
   import { formatBytes, formatCount } from '../../../../src-main/shared/format.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
-  import { getKeys } from '../keys.svelte.ts'
+  import { getKeys, type KeyDialog } from '../keys.svelte.ts'
   import type { OpenKey } from './open-key.svelte.ts'
   import EditDialog from './EditDialog.svelte'
   import ExpiryDialog from './ExpiryDialog.svelte'
+  import NewNameDialog from './NewNameDialog.svelte'
+  import { getValues } from './values.svelte.ts'
 
   const { open, connection }: { open: OpenKey; connection: ConnectionInfo } = $props()
   const i18n = getLanguage()
   const keys = getKeys()
+  const values = getValues()
   const words = $derived(i18n.messages.values)
   const name = $derived(open.address.key)
   const head = $derived(open.head.value)
@@ -22,8 +25,7 @@
   const isLocked = $derived(connection.readOnly || !isThere)
   const MAX_SHOWN_CHARS = 500
   const shownName = $derived(name.length > MAX_SHOWN_CHARS ? `${name.slice(0, MAX_SHOWN_CHARS)}…` : name)
-  let asked = $state<'expiry' | 'rename' | 'delete'>()
-  let newName = $state('')
+  let asked = $state<KeyDialog | 'delete'>()
   let leftMs = $state(0)
   const close = () => (asked = undefined)
 
@@ -44,19 +46,8 @@
     const { wanted } = keys
     if (wanted === undefined || head === undefined) return
     keys.wanted = undefined
-    if (wanted.name === name && !isLocked) ask(wanted.what)
+    if (wanted.name === name && !isLocked) asked = wanted.what
   })
-
-  function ask(what: typeof asked) {
-    newName = name
-    asked = what
-  }
-
-  async function rename() {
-    const result = await open.edit({ kind: 'rename', to: newName })
-    if (['both', 'unknown', 'unconfirmed'].includes(result.outcome)) keys.outdate()
-    return result
-  }
 </script>
 
 <div class="head">
@@ -67,6 +58,17 @@
       <button
         type="button"
         class="icon-button"
+        aria-label={i18n.messages.keys.row.asCommands}
+        title={i18n.messages.keys.row.asCommands}
+        disabled={!isThere}
+        data-testid="value-as-commands"
+        onclick={() => values.copyAsCommands(open.address)}
+      >
+        <Icon name="terminal" size={14} />
+      </button>
+      <button
+        type="button"
+        class="icon-button"
         aria-label={words.refresh}
         title={words.refresh}
         data-testid="value-refresh"
@@ -74,7 +76,7 @@
       >
         <Icon name="restart" size={14} />
       </button>
-      {#each [['expiry', 'clock', words.setExpiry], ['rename', 'edit', words.rename], ['delete', 'trash', words.deleteKey]] as const as [what, icon, label] (what)}
+      {#each [['expiry', 'clock', words.setExpiry], ['duplicate', 'duplicate', words.duplicate], ['rename', 'edit', words.rename], ['delete', 'trash', words.deleteKey]] as const as [what, icon, label] (what)}
         <button
           type="button"
           class="icon-button"
@@ -82,7 +84,7 @@
           title={connection.readOnly ? i18n.messages.errors.READ_ONLY : label}
           disabled={isLocked}
           data-testid="value-{what}"
-          onclick={() => ask(what)}
+          onclick={() => (asked = what)}
         >
           <Icon name={icon} size={14} />
         </button>
@@ -99,6 +101,10 @@
         {#if head.length !== undefined}<div>
             <dt>{head.type === 'string' ? words.bytes : words.length}</dt>
             <dd data-testid="value-length">{formatCount(head.length)}</dd>
+          </div>{/if}
+        {#if head.vectors !== undefined}<div>
+            <dt>{words.dimensions}</dt>
+            <dd>{formatCount(head.vectors.dimensionCount)} × {head.vectors.quantization}</dd>
           </div>{/if}
         {#if head.memoryBytes !== undefined}<div>
             <dt>{words.memory}</dt>
@@ -130,28 +136,8 @@
 
 {#if asked === 'expiry'}
   <ExpiryDialog {open} ttlMs={(head?.ttlMs ?? -1) < 0 ? undefined : leftMs} onclose={close} />
-{:else if asked === 'rename'}
-  <EditDialog
-    title={words.rename}
-    lead={head?.slot === undefined ? words.renameLead : words.renameLeadInCluster}
-    action={words.rename}
-    isReady={newName !== name}
-    run={rename}
-    onclose={close}
-  >
-    <!-- svelte-ignore a11y_autofocus -->
-    <label class="field">
-      <span>{words.newName}</span><input
-        class="input mono"
-        name="name"
-        bind:value={newName}
-        required
-        autofocus
-        autocomplete="off"
-        spellcheck="false"
-      />
-    </label>
-  </EditDialog>
+{:else if asked === 'rename' || asked === 'duplicate'}
+  <NewNameDialog {open} kind={asked} onclose={close} />
 {:else if asked === 'delete'}
   <EditDialog
     key={open.address.key}

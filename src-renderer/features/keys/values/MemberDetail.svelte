@@ -1,16 +1,18 @@
 <script lang="ts">
   import type { OpenedValue, Place } from '../../../../src-main/contract/values.ts'
   import Icon from '../../../ui/Icon.svelte'
-  import { formatTimeLeft, timeOfEntry } from './member-form.ts'
+  import { formatTimeLeft, labelOf, type MemberPlace, timeOfEntry } from './member-form.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import type { OpenKey } from './open-key.svelte.ts'
   import EditDialog from './EditDialog.svelte'
   import ExpiryDialog from './ExpiryDialog.svelte'
+  import RemoveMemberDialog from './RemoveMemberDialog.svelte'
+  import VectorDetail from './VectorDetail.svelte'
   import ValueViewer from './ValueViewer.svelte'
 
   interface Props {
     open: OpenKey
-    place: Exclude<Place, { type: 'string' }>
+    place: MemberPlace
     isReadOnly: boolean
     onmove: (place: Place) => void
     onback: () => void
@@ -18,9 +20,7 @@
   const { open, place, isReadOnly, onmove, onback }: Props = $props()
   const i18n = getLanguage()
   const words = $derived(i18n.messages.values)
-  const label = $derived(
-    place.type === 'list' ? words.item(place.index) : place.type === 'stream' ? place.id : place.name.slice(0, 300),
-  )
+  const label = $derived(labelOf(place, words))
   const lockReason = $derived(isReadOnly ? i18n.messages.errors.READ_ONLY : undefined)
   /** With the value that the user saw when they asked. */
   let asked = $state.raw<{ readonly what: 'remove' | 'score' | 'expiry'; readonly seen: OpenedValue }>()
@@ -38,94 +38,86 @@
   }
 </script>
 
-<ValueViewer {open} {place} {isReadOnly} onsaved={saved}>
-  {#snippet above(opened)}
-    <div class="value-bar member" data-testid="member-detail">
-      <button
-        type="button"
-        class="icon-button back"
-        aria-label={words.back}
-        title={open.draft ? words.finishDraft : words.back}
-        disabled={open.draft !== undefined}
-        data-testid="member-back"
-        onclick={onback}
-        {@attach (button) => button.focus()}
-      >
-        <Icon name="arrow" size={14} />
-      </button>
-      <strong class="rest truncate mono"><bdi>{label}</bdi></strong>
-      {#if opened}
-        {@const isLocked = isReadOnly || open.draft !== undefined}
-        {#if opened.score !== undefined}
-          <button
-            type="button"
-            class="button"
-            disabled={isLocked}
-            title={lockReason ?? words.setScore}
-            data-testid="member-score"
-            onclick={() => ask('score', opened)}
-          >
-            {words.score}{i18n.messages.app.colon}{opened.score}
-          </button>
-        {:else if opened.ttlMs !== undefined}
-          <button
-            type="button"
-            class="button"
-            disabled={isLocked}
-            title={lockReason ?? words.setFieldExpiry}
-            data-testid="member-expiry"
-            onclick={() => ask('expiry', opened)}
-          >
-            {words.expires}{i18n.messages.app.colon}{opened.ttlMs < 0
-              ? words.never
-              : words.after(formatTimeLeft(opened.ttlMs))}
-          </button>
-        {:else if place.type === 'stream'}
-          <span class="value-faint">{timeOfEntry(place.id)}</span>
-        {/if}
+{#snippet above(opened: OpenedValue | null | undefined)}
+  <div class="value-bar member" data-testid="member-detail">
+    <button
+      type="button"
+      class="icon-button back"
+      aria-label={words.back}
+      title={open.draft ? words.finishDraft : words.back}
+      disabled={open.draft !== undefined}
+      data-testid="member-back"
+      onclick={onback}
+      {@attach (button) => button.focus()}
+    >
+      <Icon name="arrow" size={14} />
+    </button>
+    <strong class="rest truncate mono"><bdi>{label}</bdi></strong>
+    {#if opened && place.type !== 'array' && place.type !== 'vectorset'}
+      {@const isLocked = isReadOnly || open.draft !== undefined}
+      {#if opened.score !== undefined}
         <button
           type="button"
           class="button"
           disabled={isLocked}
-          title={lockReason}
-          data-testid="member-remove"
-          onclick={() => ask('remove', opened)}
+          title={lockReason ?? words.setScore}
+          data-testid="member-score"
+          onclick={() => ask('score', opened)}
         >
-          {words.remove}
+          {words.score}{i18n.messages.app.colon}{opened.score}
         </button>
-      {/if}
-    </div>
-    {#if place.type === 'stream' && opened?.fieldNames}
-      <label class="value-bar fields">
-        <span class="field-label">{words.field}</span>
-        <select
-          class="input rest mono"
-          value={place.fieldIndex}
-          data-testid="entry-field"
-          onchange={(event) => onmove({ ...place, fieldIndex: event.currentTarget.selectedIndex })}
+      {:else if opened.ttlMs !== undefined}
+        <button
+          type="button"
+          class="button"
+          disabled={isLocked}
+          title={lockReason ?? words.setFieldExpiry}
+          data-testid="member-expiry"
+          onclick={() => ask('expiry', opened)}
         >
-          {#each opened.fieldNames as name, at (at)}<option value={at}>{name}</option>{/each}
-        </select>
-      </label>
+          {words.expires}{i18n.messages.app.colon}{opened.ttlMs < 0
+            ? words.never
+            : words.after(formatTimeLeft(opened.ttlMs))}
+        </button>
+      {:else if place.type === 'stream'}
+        <span class="value-faint">{timeOfEntry(place.id)}</span>
+      {/if}
+      <button
+        type="button"
+        class="button"
+        disabled={isLocked}
+        title={lockReason}
+        data-testid="member-remove"
+        onclick={() => ask('remove', opened)}
+      >
+        {words.remove}
+      </button>
     {/if}
-  {/snippet}
-</ValueViewer>
+  </div>
+  {#if place.type === 'stream' && opened?.fieldNames}
+    <label class="value-bar fields">
+      <span class="field-label">{words.field}</span>
+      <select
+        class="input rest mono"
+        value={place.fieldIndex}
+        data-testid="entry-field"
+        onchange={(event) => onmove({ ...place, fieldIndex: event.currentTarget.selectedIndex })}
+      >
+        {#each opened.fieldNames as name, at (at)}<option value={at}>{name}</option>{/each}
+      </select>
+    </label>
+  {/if}
+{/snippet}
 
-{#if asked?.what === 'remove'}
-  {@const { version, text } = asked.seen}
-  <EditDialog
-    key={open.address.key}
-    title={words.removeTitles[place.type]}
-    lead={open.head.value?.length === 1 && place.type !== 'stream' ? words.removeLastLead : words.removeLead}
-    action={words.remove}
-    isGrave
-    run={() => open.edit({ kind: 'remove', place, version }, onback)}
-    onclose={close}
-  >
-    <p class="mono truncate">
-      <bdi>{label}</bdi>{#if place.type === 'list'}{i18n.messages.app.colon}<bdi>{text.slice(0, 100)}</bdi>{/if}
-    </p>
-  </EditDialog>
+{#if place.type === 'vectorset'}
+  {@render above(undefined)}
+  <VectorDetail {open} name={place.name} onopen={(name) => onmove({ type: 'vectorset', name })} />
+{:else}
+  <ValueViewer {open} {place} {isReadOnly} onsaved={saved} {above} />
+{/if}
+
+{#if asked?.what === 'remove' && place.type !== 'array' && place.type !== 'vectorset'}
+  <RemoveMemberDialog {open} {place} seen={asked.seen} ondone={onback} onclose={close} />
 {:else if asked?.what === 'score' && place.type === 'zset'}
   {@const seenScore = asked.seen.score ?? ''}
   <EditDialog

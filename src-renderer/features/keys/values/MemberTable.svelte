@@ -3,14 +3,13 @@
   import type { CollectionType, MemberPage, Place } from '../../../../src-main/contract/values.ts'
   import Failure from '../../../ui/Failure.svelte'
   import Icon from '../../../ui/Icon.svelte'
-  import DataTable from '../../../ui/DataTable.svelte'
-  import { emptyMemberForm, formatTimeLeft, memberOf, timeOfEntry } from './member-form.ts'
-  import { formatBytes } from '../../../../src-main/shared/format.ts'
+  import { emptyMemberForm, memberOf } from './member-form.ts'
   import { getSettings } from '../../../app/settings/settings.svelte.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { Latest, type OpenKey } from './open-key.svelte.ts'
   import EditDialog from './EditDialog.svelte'
   import MemberFields from './MemberFields.svelte'
+  import MemberRows from './MemberRows.svelte'
   import Pager from './Pager.svelte'
   import { getValues } from './values.svelte.ts'
 
@@ -20,16 +19,24 @@
     isReadOnly,
     onopen,
   }: { open: OpenKey; type: CollectionType; isReadOnly: boolean; onopen: (place: Place) => void } = $props()
+  const POSITIONS: Partial<Record<CollectionType, string>> = {
+    list: String.raw`\d{1,14}`,
+    array: String.raw`\d{1,20}`,
+    stream: String.raw`\d{1,20}(-\d{1,20})?`,
+  }
+  const SCORE = String.raw`\(?[+\-]?(inf|(\d+\.?\d*|\.\d+)([eE][+\-]?\d+)?)`
   const i18n = getLanguage()
   const settings = getSettings()
   const values = getValues()
   const words = $derived(i18n.messages.values)
   const latest = new Latest<MemberPage>()
   const rows = $derived(latest.value?.rows ?? [])
-  const hasExpiry = $derived(rows.some(({ ttlMs }) => ttlMs !== undefined))
-  const isFiltered = $derived(type !== 'list' && type !== 'stream')
+  const addedType = $derived(type === 'array' || type === 'vectorset' ? undefined : type)
+  const isFiltered = $derived(type === 'hash' || type === 'set' || type === 'zset')
   let typed = $state('')
   let pattern = $state('')
+  const typedScores = $state({ min: '', max: '' })
+  let scores = $state.raw<{ readonly min: string; readonly max: string }>()
   let isReversed = $state(untrack(() => type === 'stream'))
   /** Where each page up to the shown one starts. */
   let cursors = $state.raw<readonly (string | undefined)[]>([undefined])
@@ -39,7 +46,7 @@
 
   $effect(() => {
     void open.revision
-    const order = { ...open.address, type, pattern, isReversed, speed: settings.scanSpeed }
+    const order = { ...open.address, type, pattern, scores, isReversed, speed: settings.scanSpeed }
     const first = cursors.at(-1)
     // A call never rejects: its failure is in `latest.failure`, which is shown below.
     void untrack(async () => {
@@ -61,7 +68,9 @@
   function search(event?: Event) {
     event?.preventDefault()
     pattern = isFiltered ? typed : ''
-    cursors = [isFiltered || typed === '' ? undefined : typed]
+    const { min, max } = typedScores
+    scores = pattern !== '' || min + max === '' ? undefined : { min: min || '-inf', max: max || '+inf' }
+    cursors = [isFiltered || typed === '' ? undefined : type === 'vectorset' ? `>${typed}` : typed]
   }
 </script>
 
@@ -71,14 +80,33 @@
     type="search"
     aria-label={words.find[type]}
     placeholder={words.find[type]}
-    pattern={isFiltered ? undefined : type === 'list' ? String.raw`\d{1,14}` : String.raw`\d{1,20}(-\d{1,20})?`}
+    pattern={POSITIONS[type]}
     bind:value={typed}
     oninput={(event) => event.currentTarget.value === '' && ((typed = ''), search())}
     autocomplete="off"
     spellcheck="false"
     data-testid="members-find"
   />
-  {#if type === 'list' || type === 'zset' || type === 'stream'}
+  {#if type === 'zset'}
+    {#each ['min', 'max'] as const as end (end)}
+      <input
+        class="input score"
+        aria-label={words.scores[end]}
+        placeholder={words.scores[end]}
+        title={words.scoresHint}
+        pattern={SCORE}
+        maxlength="100"
+        disabled={pattern !== ''}
+        autocomplete="off"
+        data-testid="members-{end}"
+        bind:value={typedScores[end]}
+        onchange={({ currentTarget }) => currentTarget.form?.requestSubmit()}
+      />
+    {/each}
+    <!-- Without a submit button, Enter does nothing in a form of several fields. -->
+    <button type="submit" hidden aria-label={words.find.zset}></button>
+  {/if}
+  {#if type === 'list' || type === 'zset' || type === 'stream' || type === 'array'}
     <select
       class="input"
       aria-label={words.order}
@@ -91,44 +119,21 @@
       <option value={true}>{words.orders[type][1]}</option>
     </select>
   {/if}
-  <button
-    type="button"
-    class="button"
-    disabled={isReadOnly}
-    title={isReadOnly ? i18n.messages.errors.READ_ONLY : undefined}
-    data-testid="members-add"
-    onclick={() => (isAdding = true)}
-  >
-    <Icon name="plus" size={14} />{words.add}
-  </button>
+  {#if addedType}<button
+      type="button"
+      class="button"
+      disabled={isReadOnly}
+      title={isReadOnly ? i18n.messages.errors.READ_ONLY : undefined}
+      data-testid="members-add"
+      onclick={() => (isAdding = true)}
+    >
+      <Icon name="plus" size={14} />{words.add}
+    </button>{/if}
 </form>
 {#if latest.failure}<div class="value-failure"><Failure failure={latest.failure} /></div>{/if}
 <div class="value-scroll" bind:this={scroller}>
-  <DataTable sticky fixed nowrap padding="0 4px 0 12px" class="value-table {type}" aria-label={words.types[type]}>
-    <thead>
-      <tr>
-        <th class="label">{words.columns[type][0]}</th>
-        {#if type !== 'set'}<th class="preview">{words.columns[type][1]}</th>{/if}
-        {#if hasExpiry}<th class="number">{words.expires}</th>{/if}
-        <th class="number">{words.size}</th>
-      </tr>
-    </thead>
-    <tbody>
-      {#each rows as { place, label, preview, sizeBytes, ttlMs }, at (at)}
-        <tr data-testid="member-row" onclick={() => place && onopen(place)}>
-          <td
-            class="mono"
-            title={place === undefined ? words.tooLongToOpen : type === 'stream' ? timeOfEntry(label) : undefined}
-          >
-            {#if place}<button type="button" class="opener"><bdi>{label}</bdi></button>{:else}<bdi>{label}</bdi>{/if}
-          </td>
-          {#if type !== 'set'}<td class="mono">{preview.slice(0, 300)}</td>{/if}
-          {#if hasExpiry}<td class="number">{ttlMs === undefined ? '' : formatTimeLeft(ttlMs)}</td>{/if}
-          <td class="number value-faint">{formatBytes(sizeBytes)}</td>
-        </tr>
-      {/each}
-    </tbody>
-  </DataTable>
+  {#if latest.value?.isSample}<p class="value-note" data-testid="members-sample">{words.sample}</p>{/if}
+  <MemberRows {open} {type} {rows} {isReadOnly} {onopen} />
   {#if rows.length === 0 && !latest.failure}<p class="value-bar value-faint" role="status">
       {latest.isLoading ? words.loading : words.nothingFound}
     </p>{/if}
@@ -141,36 +146,24 @@
   rowCount={rows.length}
 />
 
-{#if isAdding}
+{#if isAdding && addedType}
   <EditDialog
     key={open.address.key}
-    title={words.addTitles[type]}
+    title={words.addTitles[addedType]}
     action={words.add}
-    run={() => open.edit({ kind: 'add', member: memberOf(type, form) }, () => (form = emptyMemberForm()))}
+    run={() => open.edit({ kind: 'add', member: memberOf(addedType, form) }, () => (form = emptyMemberForm()))}
     onclose={() => (isAdding = false)}
   >
-    <MemberFields {type} bind:form />
+    <MemberFields type={addedType} bind:form />
   </EditDialog>
 {/if}
 
 <style>
-  :global(.value-table.hash) .label {
-    width: 32%;
+  .input.rest {
+    min-width: 130px;
   }
 
-  :global(.value-table.list) .label {
+  .input.score {
     width: 84px;
-  }
-
-  :global(.value-table.stream) .label {
-    width: 140px;
-  }
-
-  :global(.value-table.zset) .preview {
-    width: 30%;
-  }
-
-  tr:has(.opener) {
-    cursor: pointer;
   }
 </style>

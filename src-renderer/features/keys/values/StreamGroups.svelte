@@ -8,9 +8,17 @@
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { Latest, type OpenKey } from './open-key.svelte.ts'
   import GroupMembers from './GroupMembers.svelte'
+  import RowTool from './RowTool.svelte'
+  import type { StreamAction } from './StreamDialog.svelte'
   import { getValues } from './values.svelte.ts'
 
-  const { open, isReadOnly, onopen }: { open: OpenKey; isReadOnly: boolean; onopen: (place: Place) => void } = $props()
+  interface Props {
+    open: OpenKey
+    isReadOnly: boolean
+    onopen: (place: Place) => void
+    onask: (action: StreamAction) => void
+  }
+  const { open, isReadOnly, onopen, onask }: Props = $props()
   const i18n = getLanguage()
   const values = getValues()
   const words = $derived(i18n.messages.values)
@@ -37,7 +45,7 @@
             {words.consumers}
           </th><th class="number short">{words.pending}</th><th class="number short" title={words.lagHint}>
             {words.lag}
-          </th>
+          </th><th class="tool"><span class="visually-hidden">{words.actions}</span></th>
         </tr>
       </thead>
       <tbody>
@@ -52,6 +60,23 @@
             <td class="number">{formatCount(consumerCount)}</td>
             <td class="number short">{formatCount(pendingCount)}</td>
             <td class="number short">{lag === undefined ? i18n.messages.app.unknown : formatCount(lag)}</td>
+            <td class="tool">
+              <RowTool
+                icon="edit"
+                label={words.streams.moveGroup.title}
+                subject={name}
+                {isReadOnly}
+                testId="group-move"
+                onuse={() => onask({ kind: 'moveGroup', group: name, id: lastDeliveredId })}
+              /><RowTool
+                icon="trash"
+                label={words.delete}
+                subject={name}
+                {isReadOnly}
+                testId="group-destroy"
+                onuse={() => onask({ kind: 'destroyGroup', group: name, pendingCount })}
+              />
+            </td>
           </tr>
         {/each}
       </tbody>
@@ -62,7 +87,7 @@
   {:else if !latest.failure}
     <p class="value-bar value-faint" role="status">{latest.value ? words.noGroups : words.loading}</p>
   {/if}
-  {#if shown !== undefined}{#key shown}<GroupMembers {open} group={shown} {isReadOnly} {onopen} />{/key}{/if}
+  {#if shown !== undefined}{#key shown}<GroupMembers {open} group={shown} {isReadOnly} {onopen} {onask} />{/key}{/if}
 </div>
 
 <style>

@@ -22,9 +22,10 @@
     name: string
     onchanged: () => void
     onrenamed: (name: string) => void
+    onduplicated: (name: string) => void
     ongone: () => void
   }
-  const { connection, name, onchanged, onrenamed, ongone }: Props = $props()
+  const { connection, name, onchanged, onrenamed, onduplicated, ongone }: Props = $props()
   const i18n = getLanguage()
   const values = getValues()
   const keys = getKeys()
@@ -33,7 +34,9 @@
   const { download } = values
   const open = untrack(() => new OpenKey(values, { ...address, key: name }, edited))
   const head = $derived(open.head.value)
-  const type = $derived(KEY_TYPES.find((each) => each === head?.type))
+  const type = $derived(
+    [...KEY_TYPES, 'ReJSON-RL' as const, 'array' as const, 'vectorset' as const].find((each) => each === head?.type),
+  )
   /** The key has gone, or has got another type, while it was edited. */
   const isDraftStranded = $derived(
     head !== undefined && open.draft !== undefined && open.draft.place.type !== head.type,
@@ -44,9 +47,19 @@
     // The list would take the news for that of the key that is open by now.
     if (!isShown) keys.outdate()
     else if (edit.kind === 'rename') onrenamed(edit.to)
+    else if (edit.kind === 'duplicate') onduplicated(edit.to)
     else if (isGone) ongone()
     else onchanged()
   }
+
+  $effect(() => {
+    if (keys.refreshEveryS === 0) return
+    const timer = setInterval(() => {
+      const isInUse = open.draft !== undefined || open.isRowEdited || document.querySelector('dialog[open]') !== null
+      if (!document.hidden && !isInUse && !open.head.isLoading) void open.refresh()
+    }, 1000 * keys.refreshEveryS)
+    return () => clearInterval(timer)
+  })
 
   onMount(() => {
     void open.refresh()
@@ -79,7 +92,7 @@
     <div class="value-scroll" data-testid="value-gone">
       <EmptyState icon="hourglass" title={words.gone} hint={words.goneHint} />
     </div>
-  {:else if type === 'string'}
+  {:else if type === 'string' || type === 'ReJSON-RL'}
     <ValueViewer {open} place={{ type }} isReadOnly={connection.readOnly} />
   {:else if type !== undefined}
     {#key type}<Collection {open} {type} isReadOnly={connection.readOnly} />{/key}

@@ -25,7 +25,20 @@
   const i18n = getLanguage()
   const values = getValues()
   const words = $derived(i18n.messages.values)
-  const CHOICES = ['text', 'exact', 'hex', 'json', 'msgpack', 'gzip', 'zstd', 'java', 'php', 'pickle'] as const
+  const CHOICES = [
+    'text',
+    'exact',
+    'hex',
+    'bits',
+    'hll',
+    'json',
+    'msgpack',
+    'gzip',
+    'zstd',
+    'java',
+    'php',
+    'pickle',
+  ] as const
   const latest = new Latest<OpenedValue | null>()
   const opened = $derived(latest.value)
   let format = $state<FormatChoice>('auto')
@@ -35,6 +48,7 @@
   let isFetching = $state(false)
   let isClosed = false
   onDestroy(() => (isClosed = true))
+  const isEditable = $derived(!['stream', 'array', 'vectorset'].includes(place.type))
   const found = $derived(opened?.formats.map((each) => words.formats[each]).join(' › ') ?? '')
   const whyNotEditable = $derived.by(() => {
     if (isReadOnly) return i18n.messages.errors.READ_ONLY
@@ -121,7 +135,7 @@
     >
       <Icon name="disk" size={14} />
     </button>
-    {#if place.type !== 'stream'}<button
+    {#if isEditable}<button
         type="button"
         class="button"
         disabled={whyNotEditable !== undefined}
@@ -137,10 +151,26 @@
   {#if opened.problem}<p class="value-note" role="status" data-testid="value-problem">
       {words.notDecoded(i18n.messages.render(opened.problem))}
     </p>{/if}
-  {#key opened.part}<LongText text={opened.text} label={words.value} isWrapped={opened.formats[0] !== 'hex'} />{/key}
+  {#if opened.bits}
+    {@const { first, last, setCount, totalCount } = opened.bits}
+    <p class="value-bar value-faint" data-testid="value-summary">
+      {#if opened.partCount > 1 && totalCount !== undefined}{words.bitsInAll(formatCount(totalCount))}{/if}
+      {words.bitsSet(formatCount(first), formatCount(last), formatCount(setCount))}
+    </p>
+  {:else if opened.formats[0] === 'hll'}
+    <p class="value-bar value-faint" data-testid="value-summary">{words.estimate}</p>
+  {/if}
+  {#if opened.bits?.setCount === 0}<div class="value-scroll"></div>{:else}
+    {#key opened.part}<LongText
+        text={opened.text}
+        label={words.value}
+        isWrapped={opened.formats[0] !== 'hex'}
+      />{/key}{/if}
   {#if opened.partCount > 1}
     <div class="value-bar foot" data-testid="value-parts">
-      <span class="rest value-faint">{opened.canBeEdited ? words.inParts : words.capped}</span>
+      <span class="rest value-faint">
+        {opened.canBeEdited || opened.bits || !isEditable ? words.inParts : words.capped}
+      </span>
       <button
         type="button"
         class="icon-button back"
@@ -174,7 +204,7 @@
         <Icon name="arrow" size={14} />
       </button>
     </div>
-  {:else if whyNotEditable && !isReadOnly && place.type !== 'stream'}
+  {:else if whyNotEditable && !isReadOnly && isEditable}
     <p class="value-bar foot value-faint">{whyNotEditable}</p>
   {/if}
 {:else if !latest.failure}

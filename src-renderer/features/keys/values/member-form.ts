@@ -1,4 +1,4 @@
-import type { NewMember, TypedValue } from '../../../../src-main/contract/values.ts'
+import type { NewMember, Place, TypedValue } from '../../../../src-main/contract/values.ts'
 
 export const KEY_TYPES = ['string', 'hash', 'list', 'set', 'zset', 'stream'] as const
 export const TIME_UNITS_MS = { s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 } as const
@@ -49,4 +49,11 @@ export function timeOfEntry(id: string): string | undefined {
   const unixMs = parseInt(id, 10)
   // Sweden writes dates as ISO 8601 does.
   return unixMs > 1e12 && unixMs < 1e13 ? new Date(unixMs).toLocaleString('sv-SE') : undefined
+}
+
+export type MemberPlace = Exclude<Place, { type: 'string' | 'ReJSON-RL' }>
+
+export function labelOf(place: MemberPlace, words: { readonly item: (index: number | string) => string }): string {
+  if (place.type === 'list' || place.type === 'array') return words.item(place.index)
+  return place.type === 'stream' ? place.id : place.name.slice(0, 300)
 }

@@ -5,7 +5,7 @@ import { receiveText } from './editor-transfer.ts'
 import { type Draft, type EditResult, isUnchanged, type KeyAddress, type Values } from './values.svelte.ts'
 
 /** What the list of keys has to know of an edit. */
-export type Done = Extract<Edit, { kind: 'rename' }> | { readonly kind: Exclude<Edit['kind'], 'rename'> }
+export type Done = Extract<Edit, { to: string }> | { readonly kind: Exclude<Edit['kind'], 'rename' | 'duplicate'> }
 
 /** The answer to the latest of several calls. */
 export class Latest<T> {
@@ -41,6 +41,8 @@ export class OpenKey {
   revision = $state(0)
   /** By `performance.now()`. */
   readAtMs = $state(0)
+  /** Rows must not move while one of them is being edited. */
+  isRowEdited = false
   readonly #values: Values
   readonly #onEdited: (edit: Done, isGone: boolean) => void
 

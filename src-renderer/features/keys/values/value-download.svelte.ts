@@ -1,14 +1,14 @@
 import type { Place, ValuePiece } from '../../../../src-main/contract/values.ts'
 import type { KeyspaceAddress } from '../../connect/connections.svelte.ts'
 import type { FeatureContext } from '../../../app/feature-context.ts'
+import { saveFile } from '../../../ui/save-text-file.ts'
+import { bytesOfBase64 } from './editor-transfer.ts'
 
 interface Progress {
   readonly name: string
   readonly doneBytes: number
   readonly sizeBytes: number
 }
-
-const KEPT_MS = 60_000
 
 /** Fetches one value in pieces, and saves it as a file once it is whole. */
 export class ValueDownload {
@@ -46,13 +46,13 @@ export class ValueDownload {
           result.ok ? { code: 'REFUSED', message: language.messages.values.changedWhileSaved } : result,
         )
       }
-      pieces.push(blobOf(piece.base64))
+      pieces.push(new Blob([bytesOfBase64(piece.base64)]))
       doneBytes += pieces.at(-1)!.size
     } while (doneBytes < first.sizeBytes)
     this.cancel()
     if (doneBytes > first.sizeBytes)
       return notices.fail({ code: 'REFUSED', message: language.messages.values.changedWhileSaved })
-    save(
+    saveFile(
       `${from.key.replace(/[^\p{L}\p{N}_-]+/gu, '_').slice(0, 60)}.bin`,
       new Blob(pieces, { type: 'application/octet-stream' }),
     )
@@ -62,18 +62,4 @@ export class ValueDownload {
     this.#run++
     this.progress = undefined
   }
-}
-
-function blobOf(base64: string): Blob {
-  const text = atob(base64)
-  const bytes = new Uint8Array(text.length)
-  for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at)
-  return new Blob([bytes])
-}
-
-function save(name: string, blob: Blob): void {
-  const link = Object.assign(document.createElement('a'), { href: URL.createObjectURL(blob), download: name })
-  link.click()
-  // Firefox reads the URL only after click() has returned.
-  setTimeout(() => URL.revokeObjectURL(link.href), KEPT_MS)
 }

@@ -6,7 +6,7 @@ import type { Message } from '../../../../src-main/shared/message.ts'
 import { type KeyspaceAddress, keyspaceId } from '../../connect/connections.svelte.ts'
 import type { FeatureContext } from '../../../app/feature-context.ts'
 import type { Text } from '../../../ui/editor/code-editor.ts'
-import { sendText } from './editor-transfer.ts'
+import { receiveText, sendText } from './editor-transfer.ts'
 import { ValueDownload } from './value-download.svelte.ts'
 
 export interface KeyAddress extends KeyspaceAddress {
@@ -56,6 +56,17 @@ export class Values {
     const sent = await sendText(bridge, text)
     if (!sent.ok) return { outcome: 'refused', message: sent.message }
     return editResultOf(await bridge.call('values.save', { ...address, place, version, form, transfer: sent.value }))
+  }
+
+  async copyAsCommands(address: KeyAddress): Promise<void> {
+    const { bridge, language, notices } = this.around
+    const made = await bridge.call('values.asCommands', address)
+    const text = made.ok ? await receiveText(bridge, made.value) : made
+    if (!text.ok) return notices.fail(text)
+    await navigator.clipboard.writeText(text.value.toString()).then(
+      () => notices.tell(language.messages.values.commandsCopied(text.value.lines - 1), '', 'ok'),
+      (error: unknown) => notices.fail({ code: 'REFUSED', message: String(error) }),
+    )
   }
 
   /** Why an edit was not done, in the user's language. */

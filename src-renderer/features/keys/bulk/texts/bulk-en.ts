@@ -76,7 +76,8 @@ export const bulkEn = {
       csv: 'For spreadsheets: one row a key, with its slot and node. Values that don’t fit in a cell are left out, and TTLs are rounded up to seconds.',
     },
     path: 'Save as',
-    pathHint: 'A plain name goes into your home folder, on the machine where Slotscope runs.',
+    pathHint:
+      'A plain name goes into your home folder, on the machine where Slotscope runs. Afterwards you can download it.',
     typeForAll: (name: string) => `This takes all keys. Type the connection’s name to continue: ${name}`,
     isReadOnly: (name: string) => `${name} is connected read-only.`,
 
@@ -95,6 +96,8 @@ export const bulkEn = {
     replacing: 'replacing keys that exist',
     stop: 'Stop',
     again: 'Run again…',
+    download: 'Download',
+    openInCommands: 'Open in the editor',
     saveReport: 'Save report',
     forget: 'Remove this report',
     progress: 'Progress',

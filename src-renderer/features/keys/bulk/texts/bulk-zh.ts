@@ -64,7 +64,7 @@ export const bulkZh: typeof bulkEn = {
       csv: '用于电子表格：每个键一行，含槽和节点。单元格放不下的值会被省略，TTL 向上取整到秒。',
     },
     path: '保存为',
-    pathHint: '只填文件名时，保存到运行 Slotscope 的机器上你的主目录中。',
+    pathHint: '只填文件名时，保存到运行 Slotscope 的机器上你的主目录中。之后可以下载它。',
     typeForAll: (name) => `此操作涉及所有键。请输入连接名称以继续：${name}`,
     isReadOnly: (name) => `${name} 以只读方式连接。`,
 
@@ -83,6 +83,8 @@ export const bulkZh: typeof bulkEn = {
     replacing: '替换已存在的键',
     stop: '停止',
     again: '再次运行…',
+    download: '下载',
+    openInCommands: '在编辑器中打开',
     saveReport: '保存报告',
     forget: '移除此报告',
     progress: '进度',

@@ -52,6 +52,17 @@ export const sizesEn = {
     noCounters:
       'These nodes don’t count uses, since their maxmemory-policy is not an LFU one. Slotscope doesn’t change it:',
     toMonitor: 'Count uses with MONITOR',
+    histograms: 'Keys by length',
+    histogramsHint:
+      'From INFO keysizes, without a scan: all strings, lists, hashes, sets and sorted sets of this database.',
+    shareOfType: 'Share of its type',
+    notIncluded: 'is not included.',
+    tracked: 'Hot keys by CPU and traffic',
+    trackedHint: 'Counted by the servers with HOTKEYS, in all databases. Tracking replaces their last results.',
+    track: 'Track for 10 s',
+    tracking: 'Tracking…',
+    noneTracked: 'No key was used in that time.',
+    traffic: 'Traffic',
     nodes: 'Keys and memory per node',
     nodesHint: 'The line marks an even share.',
     slots: 'Fullest slots',

@@ -1,0 +1,219 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import type { CommandRoute, PlanSummary } from '../../../../src-main/contract/commands.ts'
+  import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
+  import { displayAddress, formatAddress } from '../../../../src-main/shared/address.ts'
+  import { formatCount } from '../../../../src-main/shared/format.ts'
+  import { getApp } from '../../../app/app-state.svelte.ts'
+  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte'
+  import type { CodeEditor } from '../../../ui/editor/code-editor.ts'
+  import type { LineNote } from '../../../ui/editor/line-notes.ts'
+  import FileButton from '../../../ui/FileButton.svelte'
+  import Icon from '../../../ui/Icon.svelte'
+  import DestinationLine from '../DestinationLine.svelte'
+  import { getKeyspace } from '../keyspace-context.ts'
+  import { watchDestination } from '../keyspace-facts.svelte.ts'
+  import { COMMAND_MODES, type CommandMode } from './command-draft.svelte.ts'
+  import CommandResults from './CommandResults.svelte'
+
+  const { connection }: { connection: ConnectionInfo } = $props()
+  const EXAMPLES = { commands: 'SET user:1 "Ada" EX 3600', lua: "return redis.call('GET', KEYS[1])" }
+  const app = getApp()
+  const address = getKeyspace()
+  const draft = app.keys.commandsAt(address)
+  const text = $derived(app.messages.commands)
+  const destination = watchDestination(app, () => address)
+  const primaries = $derived(destination.value?.servers ?? [])
+  const docs = app.bridge.call('commands.docs', address).then((result) => (result.ok ? result.value : []))
+  let editor = $state.raw<{ readonly mode: CommandMode; readonly code: CodeEditor }>()
+  let hasSelection = $state(false)
+  let scriptNote = $state.raw<LineNote>()
+  let toConfirm = $state.raw<PlanSummary>()
+  const runsSelection = $derived(hasSelection && draft.mode === 'commands')
+
+  function noteOf(route: CommandRoute | null | undefined): LineNote | undefined {
+    if (route?.problem !== undefined) return { text: app.messages.render(route.problem), isBad: true }
+    if (route?.node === undefined) return undefined
+    return { text: app.messages.keys.place(route.slot, displayAddress(route.node)), isBad: false }
+  }
+
+  function showEditor(host: HTMLElement) {
+    const { mode } = draft
+    const [label, phrases] = untrack(() => [text.modes[mode], app.messages.values.editorPhrases] as const)
+    let code: CodeEditor | undefined
+    let isOver = false
+    void import('./command-languages.ts').then((parts) => {
+      if (isOver) return
+      const notes = parts.lineNotes(async (lines) => (await draft.routes(lines)).map(noteOf))
+      code = new parts.CodeEditor(host, {
+        text: draft.texts[mode] ?? parts.appended(undefined, ''),
+        extension: [
+          mode === 'lua'
+            ? parts.luaLanguage(docs, EXAMPLES.lua)
+            : [parts.commandLanguage(docs, EXAMPLES.commands), notes],
+          parts.onSelection((has) => (hasSelection = has)),
+        ],
+        label,
+        testId: 'commands-draft',
+        phrases,
+        onchange: (typed) => (draft.texts[mode] = typed),
+        onsubmit: () => void run(),
+      })
+      ;[editor, hasSelection] = [{ mode, code }, false]
+      if (document.querySelector(':focus-visible') === null) code.focus()
+    })
+    return () => {
+      isOver = true
+      code?.destroy()
+      editor = undefined
+    }
+  }
+
+  async function run(event?: Event) {
+    event?.preventDefault()
+    const typed = runsSelection ? editor?.code.selectedLines : draft.texts[draft.mode]
+    const plan = typed && (await draft.check(typed))
+    if (plan === undefined) return
+    if (plan.writeCount > 0 && connection.environment === 'production') toConfirm = plan
+    else await draft.run(plan)
+  }
+
+  $effect(() => {
+    const file = draft.waitingFile
+    if (file === undefined) return
+    const mode = (draft.mode = /\.lua$/i.test(file.name) ? 'lua' : 'commands')
+    if (editor?.mode !== mode) return
+    const { code } = editor
+    draft.waitingFile = undefined
+    void untrack(() => draft.read(file)).then((read) => read && editor?.code === code && code.replace(read))
+  })
+
+  $effect(() => {
+    let isLatest = true
+    void app.topology
+    if (draft.mode === 'lua') void draft.routes().then(([route]) => isLatest && (scriptNote = noteOf(route)))
+    return () => (isLatest = false)
+  })
+</script>
+
+<form class="full-column" onsubmit={run} data-testid="commands-page">
+  <div class="bar">
+    <div class="segmented" role="group" aria-label={text.mode}>
+      {#each COMMAND_MODES as mode (mode)}
+        <button
+          type="button"
+          aria-pressed={draft.mode === mode}
+          data-testid="commands-mode-{mode}"
+          onclick={() => (draft.mode = mode)}
+        >
+          {text.modes[mode]}
+        </button>
+      {/each}
+    </div>
+    <FileButton label={text.load} testId="commands-file" onchoose={([file]) => (draft.waitingFile = file)} />
+    <button type="submit" class="button primary" data-testid="commands-run" title="Ctrl+Enter" disabled={draft.isBusy}>
+      <Icon name="play" />{runsSelection ? text.runSelection : text.run}
+    </button>
+    {#if draft.isBusy && draft.report !== undefined}
+      <button type="button" class="button" data-testid="commands-stop" onclick={() => draft.stop()}>
+        <Icon name="stop" />{text.stop}
+      </button>
+    {/if}
+    <span class="flex-fill"></span>
+    {#if primaries.length > 1 || draft.home !== undefined}
+      <label class="flex-row text-small">
+        {text.home}
+        <select
+          class="input"
+          data-testid="commands-home"
+          value={formatAddress(draft.home ?? primaries[0]!)}
+          onchange={({ currentTarget }) => (draft.home = primaries[currentTarget.selectedIndex])}
+        >
+          {#each primaries as node (formatAddress(node))}<option value={formatAddress(node)}>
+              {displayAddress(node)}
+            </option>{/each}
+        </select>
+      </label>
+    {/if}
+    {#if draft.mode === 'commands'}
+      <label class="flex-row text-small" title={text.goesOnHint}>
+        <input type="checkbox" data-testid="commands-goes-on" bind:checked={draft.goesOn} />{text.goesOn}
+      </label>
+    {/if}
+  </div>
+  {#if draft.mode === 'lua'}
+    <div class="bar">
+      {#each [['keys', 'KEYS'], ['args', 'ARGV']] as const as [part, name] (part)}
+        <label class="flex-row flex-fill mono">
+          {name}<input
+            class="input mono"
+            data-testid="commands-{part}"
+            placeholder={text.words}
+            maxlength="65536"
+            autocomplete="off"
+            spellcheck="false"
+            bind:value={draft.script[part]}
+          />
+        </label>
+      {/each}
+      <p class="route text-small" class:text-bad={scriptNote?.isBad} data-testid="commands-route">
+        {scriptNote?.text ?? '\u00a0'}
+      </p>
+    </div>
+  {/if}
+  <div class="panes">
+    {#key draft.mode}<div class="editor mono" data-editor {@attach showEditor}></div>{/key}
+    <CommandResults {draft} ongoto={(line) => editor?.code.goToLine(line)} />
+  </div>
+  <div class="foot text-small"><DestinationLine {destination} verb={connection.readOnly ? 'reads' : 'writes'} /></div>
+</form>
+{#if toConfirm !== undefined}
+  {@const plan = toConfirm}
+  <ConfirmDialog
+    title={text.confirmTitle}
+    lead={text.confirmLead(formatCount(plan.writeCount), formatCount(plan.commandCount))}
+    action={text.run}
+    grave
+    {connection}
+    testId="commands-confirm"
+    onclose={() => (toConfirm = undefined)}
+    onconfirm={() => void draft.run(draft.plan!)}
+  />
+{/if}
+
+<style>
+  .bar {
+    display: flex;
+    flex: none;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2) var(--space-3);
+    padding: var(--space-2) var(--space-3);
+    border-bottom: 1px solid var(--line);
+    background: var(--surface);
+  }
+
+  select {
+    width: auto;
+  }
+
+  .route {
+    flex-basis: 100%;
+  }
+
+  .panes {
+    display: grid;
+    flex: 1;
+    grid-template: minmax(0, 1fr) / minmax(0, 3fr) minmax(0, 2fr);
+    min-height: 0;
+  }
+
+  .editor {
+    border-right: 1px solid var(--line);
+  }
+
+  .foot {
+    padding: var(--space-1) var(--space-3);
+    border-top: 1px solid var(--line);
+  }
+</style>

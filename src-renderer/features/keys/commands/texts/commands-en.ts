@@ -1,0 +1,33 @@
+export const commandsEn = {
+  commands: {
+    mode: 'What to run',
+    modes: { commands: 'Commands', lua: 'Lua script' },
+    load: 'Open a file…',
+    home: 'Without a key, to',
+    goesOn: 'Go on after errors',
+    goesOnHint: 'Commands are then sent in pipelines, which is much faster.',
+    run: 'Run',
+    runSelection: 'Run selected lines',
+    stop: 'Stop',
+    words: 'Separated by blanks',
+    confirmTitle: 'Run this in production?',
+    confirmLead: (writes: string, all: string) => `Commands that may change something: ${writes} of ${all}.`,
+    results: 'Results',
+    empty: 'Nothing run yet',
+    hints: {
+      commands:
+        'One command a line, as in redis-cli. Tab completes a name, and Ctrl+Enter runs all lines, or the selected ones.',
+      lua: 'The script runs at the node of its keys. Tab completes a name, and Ctrl+Enter runs it.',
+    },
+    problems: (count: string) => `Nothing was sent. Lines to fix: ${count}.`,
+    line: (line: number) => `Line ${line}`,
+    answered: (count: string, all: string) => `${count} of ${all} ran without an error.`,
+    failed: (count: string) => `${count} failed.`,
+    unknown: (count: string) => `${count} got no answer, and may have run.`,
+    notSent: (count: string) => `${count} not sent.`,
+    stoppedBefore: (line: number) => `Stopped before line ${line}.`,
+    outcomes: { unknown: 'May have run', unsent: 'Not sent' },
+    unlisted: (count: string) => `Replies not shown: ${count}.`,
+    cutOff: 'The window lost touch with this run, so more commands may have run than it shows.',
+  },
+}

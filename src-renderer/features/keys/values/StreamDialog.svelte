@@ -1,0 +1,104 @@
+<script lang="ts" module>
+  /** What the user has asked for. The dialog adds what is typed. */
+  export type StreamAction =
+    | { readonly kind: 'trim' }
+    | { readonly kind: 'createGroup' }
+    | { readonly kind: 'moveGroup' | 'acknowledge'; readonly group: string; readonly id: string }
+    | { readonly kind: 'destroyGroup'; readonly group: string; readonly pendingCount: number }
+    | { readonly kind: 'removeConsumer'; readonly group: string; readonly consumer: string }
+    | { readonly kind: 'claim'; readonly group: string; readonly id: string; readonly seenIdleMs: number }
+</script>
+
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import type { StreamEdit } from '../../../../src-main/contract/values.ts'
+  import { formatCount } from '../../../../src-main/shared/format.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import EditDialog from './EditDialog.svelte'
+  import { timeOfEntry } from './member-form.ts'
+  import type { OpenKey } from './open-key.svelte.ts'
+
+  const { open, action, onclose }: { open: OpenKey; action: StreamAction; onclose: () => void } = $props()
+  const ID = String.raw`\d{1,20}(-\d{1,20})?`
+  const i18n = getLanguage()
+  const words = $derived(i18n.messages.values)
+  const { title, lead, action: label } = $derived(words.streams[action.kind])
+  let name = $state('')
+  let id = $state(untrack(() => (action.kind === 'moveGroup' ? action.id : '$')))
+  let by = $state<'MAXLEN' | 'MINID'>('MAXLEN')
+  let threshold = $state('')
+  const trimNote = $derived.by(() => {
+    const length = open.head.value?.length
+    if (by === 'MINID') return timeOfEntry(threshold)
+    if (length === undefined || !/^\d+$/.test(threshold)) return undefined
+    return words.trimCount(formatCount(Math.max(0, length - Number(threshold))), formatCount(length))
+  })
+
+  function editOf(): StreamEdit {
+    if (action.kind === 'trim') return { ...action, by, threshold }
+    if (action.kind === 'createGroup') return { ...action, group: name, id }
+    if (action.kind === 'claim') return { ...action, consumer: name }
+    return action.kind === 'moveGroup' ? { kind: 'moveGroup', group: action.group, id } : (action as StreamEdit)
+  }
+</script>
+
+<EditDialog
+  key={open.address.key}
+  {title}
+  {lead}
+  action={label}
+  isGrave={['trim', 'destroyGroup', 'moveGroup'].includes(action.kind)}
+  run={() => open.edit(editOf())}
+  {onclose}
+>
+  {#if 'group' in action}
+    <p class="mono wrap-anywhere">
+      <bdi>{action.group}</bdi>
+      {#if action.kind === 'removeConsumer'}› <bdi>
+          {action.consumer}
+        </bdi>{:else if action.kind === 'claim' || action.kind === 'acknowledge'}› {action.id}{/if}
+    </p>
+  {/if}
+  {#if action.kind === 'destroyGroup'}<p>
+      {words.pendingEntries}{i18n.messages.app.colon}{formatCount(action.pendingCount)}
+    </p>{/if}
+  {#if action.kind === 'createGroup' || action.kind === 'claim'}
+    <!-- svelte-ignore a11y_autofocus -->
+    <label class="field">
+      <span>{action.kind === 'claim' ? words.consumer : words.name}</span>
+      <input
+        class="input mono"
+        name="name"
+        bind:value={name}
+        required
+        autofocus
+        autocomplete="off"
+        spellcheck="false"
+      />
+    </label>
+  {/if}
+  {#if action.kind === 'createGroup' || action.kind === 'moveGroup'}
+    <label class="field">
+      <span>{words.readAfter}</span>
+      <input class="input mono" name="id" bind:value={id} pattern="\$|{ID}" required autocomplete="off" />
+    </label>
+  {:else if action.kind === 'trim'}
+    <div class="form-row">
+      <select class="input" name="by" aria-label={words.trimBy} bind:value={by} onchange={() => (threshold = '')}>
+        {#each ['MAXLEN', 'MINID'] as const as each (each)}<option value={each}>{words.trims[each]}</option>{/each}
+      </select>
+      <!-- svelte-ignore a11y_autofocus -->
+      <input
+        class="input mono"
+        name="threshold"
+        aria-label={words.trims[by]}
+        bind:value={threshold}
+        pattern={by === 'MINID' ? ID : String.raw`\d{1,18}`}
+        required
+        autofocus
+        autocomplete="off"
+      />
+    </div>
+    <p class="value-faint" role="status" data-testid="trim-note">{trimNote ?? '\u00a0'}</p>
+  {/if}
+</EditDialog>

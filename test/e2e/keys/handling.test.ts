@@ -1,0 +1,230 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Page } from 'playwright-core'
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { CHROMIUM } from '../../tools/support/browser.ts'
+import { isMissing } from '../../tools/support/program.ts'
+import { isKindMissing } from '../../tools/support/server-kinds.ts'
+import { picturesOf } from '../pictures-of.ts'
+import { WAIT } from '../waiting.ts'
+import { openShop, type Shop, SHOP_KIND } from './shop.ts'
+import { savedBy } from './sizes-looks.ts'
+
+const WHAT = 'handling keys'
+const HOSTILE = '<img src=x onerror=alert(1)>键'
+
+describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
+  'keys of a production cluster',
+  { timeout: 180_000 },
+  () => {
+    let shop: Shop
+    let page: Page
+
+    beforeAll(async () => {
+      shop = await openShop('production')
+      page = shop.page
+      await page.getByTestId('rail-saved').click()
+      await page.locator('[data-testid^=node-health-]').nth(2).waitFor()
+      await page.getByTestId('tab-keys').click()
+    }, 180_000)
+    afterAll(() => shop?.close())
+    afterEach(async () =>
+      expect([shop.workbench.problems, await page.locator('#view-panel img:not(.cm-widgetBuffer)').count()]).toEqual([
+        [],
+        0,
+      ]),
+    )
+
+    const click = (testId: string) => page.getByTestId(testId).first().click()
+    const press = (testId: string, key = 'Enter') => page.getByTestId(testId).first().press(key)
+    const shows = (testId: string, text: string | RegExp) =>
+      page.getByTestId(testId).filter({ hasText: text }).first().waitFor(WAIT)
+    const at = (index: number, ...args: (string | number)[]) => shop.cluster.nodes[index].call(...args)
+
+    async function open(name: string) {
+      await click('keys-page-browse')
+      await page.getByTestId('keys-pattern').fill(name)
+      await page.keyboard.press('Enter')
+      await shows('value-name', name)
+    }
+
+    async function answer(fields: Record<string, string> = {}) {
+      for (const [name, text] of Object.entries(fields))
+        await page.getByTestId('value-dialog').locator(`[name=${name}]`).fill(text)
+      await press('value-dialog-submit')
+      await page.getByTestId('value-dialog').waitFor({ state: 'detached' })
+    }
+
+    it('the editor completes, shows where each line goes, and asks before it writes', async () => {
+      await click('keys-page-commands')
+      await click('commands-draft')
+      await page.keyboard.type('hsetn')
+      await page.locator('.cm-tooltip-autocomplete').filter({ hasText: 'HSETNX' }).waitFor()
+      await picturesOf(page, 'commands-completion')
+      await expect
+        .poll(async () => {
+          await page.keyboard.press('Control+Space')
+          await page.waitForTimeout(200)
+          await page.keyboard.press('Tab')
+          return page.getByTestId('commands-draft').innerText()
+        }, WAIT)
+        .toMatch(/^HSETNX(?! hset)/)
+      await page.keyboard.insertText(` b f "${HOSTILE}"\n# a note\nHGETALL b\nINCR b\nMGET a b`)
+      await shows('commands-draft', `Slot 3300 on ${shop.cluster.address(0)}`)
+      await page.keyboard.press('Control+Enter')
+      await shows('commands-problem', 'different slots')
+      await picturesOf(page, 'commands-problem')
+      await page.keyboard.press('Control+Home')
+      for (let line = 0; line < 4; line++) await page.keyboard.press('Shift+ArrowDown')
+      await shows('commands-run', 'Run selected lines')
+      await page.keyboard.press('Control+Enter')
+      await shows('commands-confirm', '2 of 3')
+      expect(await shop.cluster.keyTotal()).toBe(0)
+      await page.getByTestId('commands-confirm-name').fill('shop')
+      await page.keyboard.press('Enter')
+      await shows('commands-summary', '2 of 3 ran without an error. 1 failed.')
+      expect(await shop.client.hget('b', 'f')).toBe(HOSTILE)
+      await picturesOf(page, 'commands-results')
+      await click('commands-mode-lua')
+      await page.getByTestId('commands-keys').fill('a')
+      await shows('commands-route', 'Slot 15495')
+      await picturesOf(page, 'commands-lua')
+    })
+
+    it('a file of commands goes from the import to the editor, and an export is downloaded', async () => {
+      await click('keys-page-bulk')
+      await page.locator('#view-panel input[type=file]').setInputFiles({
+        name: 'seed.txt',
+        mimeType: 'text/plain',
+        buffer: Buffer.from('SET seed:1 one\r\nSET seed:2 two\r\n'),
+      })
+      await click('bulk-to-commands')
+      await shows('commands-draft', 'SET seed:2 two')
+      await click('commands-run')
+      await page.getByTestId('commands-confirm-name').fill('shop')
+      await page.keyboard.press('Enter')
+      await shows('commands-summary', '2 of 2')
+      await click('keys-page-browse')
+      await click('keys-bulk')
+      await click('action-keys-export')
+      const path = join(shop.workbench.home, 'export.jsonl')
+      await page.getByTestId('bulk-path').fill(path)
+      await click('bulk-start')
+      expect(await savedBy(page, 'bulk-download')).toSatisfy(
+        (text) => text.includes('"two"') && text === readFileSync(path, 'utf8'),
+      )
+      await picturesOf(page, 'export-download')
+    })
+
+    it('a row is edited by keyboard, and never replaces what the user has not seen', async () => {
+      await shop.client.rpush('list', 'first', 'second')
+      await open('list')
+      await press('row-edit')
+      await page.getByTestId('row-draft').fill('mine')
+      await shop.client.lpush('list', 'theirs')
+      await page.keyboard.press('Enter')
+      await shows('row-problem', 'has changed')
+      await picturesOf(page, 'row-edit')
+      await press('row-draft', 'Escape')
+      await shows('member-row', 'theirs')
+      await shop.client.lpop('list')
+      await press('row-remove')
+      await page.getByText('It has changed on the server meanwhile').waitFor()
+      await page.getByTestId('member-row').filter({ hasText: 'theirs' }).waitFor({ state: 'detached' })
+      await press('row-remove')
+      await answer()
+      expect(await shop.client.lrange('list', 0, -1)).toEqual(['second'])
+    })
+
+    it('the list and the value refresh by themselves, sorted by size', async () => {
+      await page.getByTestId('keys-pattern').fill('')
+      await page.keyboard.press('Enter')
+      await press('keys-sort')
+      await press('action-keys-sort-size')
+      await shows('key-row', 'seed:2')
+      await page.getByTestId('keys-auto-refresh').selectOption('5')
+      await Promise.all([
+        shop.client.set('large', 'x'.repeat(50_000), 'EX', 900_000),
+        shop.client.rpush('list', 'third'),
+      ])
+      await shows('member-row', 'third')
+      await expect.poll(() => page.getByTestId('key-label').first().innerText(), WAIT).toBe('large')
+      await press('key-rows', 'Control+a')
+      await shows('keys-selected', '5 selected')
+      await picturesOf(page, 'list-sorted')
+      await page.getByTestId('keys-auto-refresh').selectOption('0')
+      await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+      await press('value-as-commands')
+      await expect
+        .poll(() => page.evaluate(() => navigator.clipboard.readText()), WAIT)
+        .toBe('RPUSH list second third\n')
+    })
+
+    it('a stream gets a group, a claim and a trim', async () => {
+      for (let id = 1; id <= 4; id++) await shop.client.xadd('events', `${id}-0`, 'f', id)
+      await open('events')
+      await press('stream-groups')
+      await press('stream-new-group')
+      await answer({ name: 'mailers', id: '0' })
+      await shop.client.xreadgroup('GROUP', 'mailers', 'one', 'COUNT', 1, 'STREAMS', 'events', '>')
+      await press('value-refresh')
+      await press('pending-claim')
+      await answer({ name: 'two' })
+      await shows('pending-row', 'two')
+      await picturesOf(page, 'stream-groups')
+      await press('stream-entries')
+      await press('stream-trim')
+      await page.getByTestId('value-dialog').locator('[name=threshold]').fill('1')
+      await shows('trim-note', '3 of the 4')
+      await picturesOf(page, 'stream-trim')
+      await answer()
+      expect(await shop.client.xlen('events')).toBe(1)
+    })
+
+    it('positions, bitmaps, HyperLogLogs, arrays and vector sets show as what they are', async () => {
+      await shop.client.geoadd('{b}geo', 13.361389, 38.115556, 'Palermo', 15.087269, 37.502669, 'Catania')
+      await Promise.all([7, 100, 101].map((bit) => shop.client.setbit('{b}bits', bit, 1)))
+      await shop.client.pfadd('{b}hll', 'a', 'b', 'c')
+      await at(0, 'armset', '{b}array', 3, HOSTILE, 1_000_000, 'far')
+      for (const [name, x] of [
+        ['north', 0],
+        ['east', 1],
+        [HOSTILE, 0.1],
+      ])
+        await at(0, 'vadd', '{b}vectors', 'values', 2, x, 1 - x, name, 'setattr', '{"a":1}')
+      for (const [name, testId, text] of [
+        ['geo', 'member-row', '13.36139, 38.11556'],
+        ['bits', 'value-text', '7, 100-101'],
+        ['hll', 'value-text', '3'],
+        ['array', 'member-row', '1000000'],
+        ['vectors', 'member-row', 'north'],
+      ]) {
+        await open(`{b}${name}`)
+        await shows(testId, text)
+        await picturesOf(page, `type-${name}`)
+      }
+      await page.getByRole('button', { name: 'north' }).press('Enter')
+      await shows('neighbour-row', HOSTILE)
+      await picturesOf(page, 'type-vector')
+      await open('{b}geo')
+      await page.getByTestId('members-min').fill('(3479099956230698')
+      await page.keyboard.press('Enter')
+      await expect
+        .poll(() => page.getByTestId('member-row').allInnerTexts(), WAIT)
+        .toEqual([expect.stringContaining('Catania')])
+    })
+
+    it('sizes and hot keys come without a scan', async () => {
+      await click('keys-page-sizes')
+      await shows('sizes-histograms', 'zset')
+      await press('sizes-track')
+      await expect
+        .poll(async () => {
+          await shop.client.get('large')
+          return page.getByTestId('sizes-tracked').innerText()
+        }, WAIT)
+        .toContain('large')
+      await picturesOf(page, 'sizes-without-scan')
+    })
+  },
+)
