@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte'
   import type { ConnectionInfo } from '../../src-main/contract/model.ts'
   import { getLanguage } from '../i18n/language.svelte.ts'
   import Dialog from './Dialog.svelte'
@@ -16,8 +17,9 @@
     testId: string
     onclose: () => void
     onconfirm: () => void
+    children?: Snippet
   }
-  const { title, lead, action, grave = false, connection, testId, onclose, onconfirm }: Props = $props()
+  const { title, lead, action, grave = false, connection, testId, onclose, onconfirm, children }: Props = $props()
   const i18n = getLanguage()
   let isNamed = $state(false)
 
@@ -30,6 +32,7 @@
 
 <Dialog {title} {lead} {testId} {onclose}>
   <form class="form-stack" onsubmit={confirm}>
+    {@render children?.()}
     {#if connection !== undefined}<TypedName
         {connection}
         testId="{testId}-name"

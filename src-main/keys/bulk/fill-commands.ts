@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { Command } from './retrying-sender.ts'
 import type { Loss } from './findings.ts'
@@ -35,6 +36,7 @@ export function fillCommands(key: Bytes, value: Value, lacking: ReadonlySet<Stre
     case 'stream':
       return [
         ...value.entries.map(([id, fields]) => ['XADD', key, id, ...fields]),
+        ...(value.state === undefined || value.entries.length > 0 ? [] : emptyStreamCommands(key)),
         ...(value.state === undefined ? [] : stateCommands(key, value.state, lacking)),
       ]
   }
@@ -77,7 +79,16 @@ function expiryCommands(key: Bytes, [name, , untilMs]: Field): TimedCommand[] {
   return untilMs === undefined ? [] : [['HPEXPIRE', key, { untilMs }, 'FIELDS', '1', name]]
 }
 
-/** As a server writes a stream into its append-only file. The first two commands make a stream that has no entries. */
+/** The group's name is random, since a user may run these on a stream that exists and has groups. */
+function emptyStreamCommands(key: Bytes): Command[] {
+  const group = randomUUID()
+  return [
+    ['XGROUP', 'CREATE', key, group, '0', 'MKSTREAM'],
+    ['XGROUP', 'DESTROY', key, group],
+  ]
+}
+
+/** As a server writes a stream into its append-only file. */
 function stateCommands(
   key: Bytes,
   { lastId, entriesAdded, maxDeletedId, idmp, groups }: StreamState,
@@ -105,8 +116,6 @@ function stateCommands(
     ]
   }
   return [
-    ['XGROUP', 'CREATE', key, 'new', '0', 'MKSTREAM'],
-    ['XGROUP', 'DESTROY', key, 'new'],
     ['XSETID', key, lastId, ...counter('ENTRIESADDED', entriesAdded), ...counter('MAXDELETEDID', maxDeletedId)],
     ...(idmp === undefined || lacking.has('XCFGSET')
       ? []

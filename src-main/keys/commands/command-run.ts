@@ -2,7 +2,9 @@ import { commandText } from '../../client/commands/command-text.ts'
 import { failureOfError } from '../../client/connect-failure.ts'
 import { ConnectionPool } from '../../client/connection-pool.ts'
 import { localError } from '../../client/local-error.ts'
+import { MAX_REDIRECTS } from '../../client/next-hop.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
+import { parseRedirect } from '../../client/redirect.ts'
 import { replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import { asciiTrimEnd } from '../../shared/ascii.ts'
@@ -110,11 +112,23 @@ export class CommandRun {
   async #sendTransaction({ key, commands }: PlanStep): Promise<Sent> {
     const at = key === undefined ? this.#plan.router.home : this.#cluster.ownerOf(key)
     if (at === undefined) return { reply: localError(topologyMessages.noPrimary), fate: 'unsent', at }
+    let sent = await this.#tryTransaction(commands, at, false)
+    for (let hop = 1; hop < MAX_REDIRECTS && sent.reply.type === 'error'; hop++) {
+      // A redirect discards the whole transaction, so none of it has run.
+      const redirect = parseRedirect(sent.reply.message, sent.at!.host)
+      if (redirect === undefined) break
+      this.#cluster.markStale()
+      sent = await this.#tryTransaction(commands, redirect.to, redirect.kind === 'ask')
+    }
+    return sent
+  }
+
+  async #tryTransaction(commands: PlanStep['commands'], at: NodeAddress, isAsked: boolean): Promise<Sent> {
     let isSent = false
     try {
       const connection = await this.#connectionTo(at)
-      // If MULTI were refused in the same pipeline, the commands would run one by one.
-      const begun = await connection.send(['MULTI'])
+      // If MULTI were refused in the same pipeline, the commands would run one by one. ASKING lasts until EXEC.
+      const begun = (await connection.pipeline([...(isAsked ? [['ASKING']] : []), ['MULTI']])).at(-1)!
       const refusal = [begun, ...(begun.type === 'error' ? [] : await connection.pipeline(commands))].find(isError)
       isSent = refusal === undefined
       const reply = refusal ?? (await connection.send(['EXEC']))

@@ -79,6 +79,8 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
       await shows('commands-run', 'Run selected lines')
       await page.keyboard.press('Control+Enter')
       await shows('commands-confirm', '2 of 3')
+      await shows('commands-confirm', 'database 0')
+      await picturesOf(page, 'commands-confirm')
       expect(await shop.cluster.keyTotal()).toBe(0)
       await page.getByTestId('commands-confirm-name').fill('shop')
       await page.keyboard.press('Enter')

@@ -97,10 +97,12 @@ describe.skipIf(isMissing(CHROMIUM, 'the list of keys in the page')).each(LOOKS)
       await expect.poll(() => row('10').getByTestId('key-type').innerText(), WAIT).toBe('string')
       await lookAt('tree')
       await page.keyboard.press('End')
-      await expect.poll(async () => (await labels()).slice(-3), WAIT).toEqual(['999', MARKUP, '"\\xac\\xed\\x00\\x05"'])
+      await expect
+        .poll(async () => (await labels()).slice(-3), WAIT)
+        .toEqual(['2999', MARKUP, '"\\xac\\xed\\x00\\x05"'])
       expect(await page.getByRole('treeitem').count()).toBeLessThan(40)
-      await cluster.del('user:999')
-      await row('999').locator('.gone').waitFor()
+      await cluster.del('user:2999')
+      await row('2999').locator('.gone').waitFor()
     })
 
     it('searches by pattern, name, type, expiry and slot', async () => {

@@ -325,7 +325,7 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       await shows('member-row', '"\\xe2\\x80\\xaeevil\\x00""\\xff\\x00"')
       await page.getByTestId('members-find').fill('lines')
       await page.keyboard.press('Enter')
-      await page.getByRole('button', { name: 'lines' }).press('Enter')
+      await page.getByRole('button', { name: 'lines', exact: true }).press('Enter')
       await shows('value-text', 'a\nb')
       await lookAt('member')
       await click('value-edit')

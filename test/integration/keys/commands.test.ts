@@ -120,6 +120,25 @@ for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2',
         expect([after.counts.error, await client.mget('{t}a', '{t}b')]).toEqual([2, ['1', '1']])
       })
 
+      it('follows ASK and MOVED with a transaction', async () => {
+        const slot = await client.cluster('KEYSLOT', 'b')
+        const [from, to] = cluster.nodes
+        const [fromId, toId] = [await from.text('cluster', 'myid'), await to.text('cluster', 'myid')]
+        const text = 'MULTI\nINCR b\nINCR b\nEXEC'
+        const { planId } = await check(text)
+        const assign = (id: string) =>
+          Promise.all([to, from].map((node) => node.call('cluster', 'setslot', slot, 'node', id)))
+        await to.call('cluster', 'setslot', slot, 'importing', fromId)
+        await from.call('cluster', 'setslot', slot, 'migrating', toId)
+        await lab.page.value('commands.run', { planId, goesOn: false })
+        expect(await ended(planId)).toMatchObject({
+          counts: { ok: 2, error: 0 },
+          results: [{ node: { port: to.port } }],
+        })
+        await assign(toId)
+        expect([(await run(text)).counts.ok, await to.text('get', 'b')]).toEqual([2, '4'])
+      })
+
       it('says of a command that is stopped before its answer that it may have run', async () => {
         const { planId } = await check('BLPOP q 0\nSET after 1')
         expect((await lab.page.value('commands.run', { planId, goesOn: false })).state).toBe('running')
@@ -182,6 +201,17 @@ for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2',
           await client.del(key)
           expect([(await run(text)).counts.error, await read(key)]).toEqual([0, before])
         }
+      })
+
+      it('leaves the groups of a stream alone on which the commands of an empty one are run', async () => {
+        await client.xadd('empty', 'MAXLEN', 0, '1-1', 'f', 1)
+        const asked = { connectionId, key: 'empty' }
+        const text = await receiveText(lab.page, await lab.page.value('values.asCommands', asked))
+        await client.del('empty')
+        expect([(await run(text)).counts.error, await client.type('empty')]).toEqual([0, 'stream'])
+        await client.xgroup('CREATE', 'empty', 'new', 0)
+        await run(text, { goesOn: true })
+        expect((await client.xinfo('GROUPS', 'empty')).map((group) => group[1])).toEqual(['new'])
       })
     },
   )

@@ -178,7 +178,9 @@
     testId="commands-confirm"
     onclose={() => (toConfirm = undefined)}
     onconfirm={() => void draft.run(draft.plan!)}
-  />
+  >
+    <DestinationLine {destination} verb="writes" />
+  </ConfirmDialog>
 {/if}
 
 <style>
