@@ -1,6 +1,6 @@
 import { History } from '../terminal/history.ts'
 import { readPreferences } from '../terminal/preferences-file.ts'
-import type { ReplyFormat } from '../terminal/reply-format.ts'
+import type { ReplyFormat } from '../client/replies/reply-format.ts'
 import { TerminalSession } from '../terminal/session.ts'
 import type { TerminalLink } from '../terminal/terminal-link.ts'
 import { linkAccess } from './cli-link.ts'

@@ -4,7 +4,7 @@ import { bareHost } from '../client/transport/typed-address.ts'
 import type { NodeAddress } from '../shared/address.ts'
 import { WAY_OPTIONS, type WayOptions } from '../shared/way-options.ts'
 import { BadOption, type OptionRow } from '../terminal/option-table.ts'
-import type { OutputMode } from '../terminal/reply-format.ts'
+import type { OutputMode } from '../client/replies/reply-format.ts'
 import { LONGEST_SECONDS, type ToolOptions } from '../terminal/tools/tool-options.ts'
 import type { ShellTarget } from './access/shell-target.ts'
 

@@ -34,7 +34,7 @@ export type {
 } from '../topology/topology-change.ts'
 export type { AnswerRow, Answers } from '../terminal/broadcast/answers.ts'
 export type { Target } from '../terminal/broadcast/node-roll.ts'
-export type { OutputMode } from '../terminal/reply-format.ts'
+export type { OutputMode } from '../client/replies/reply-format.ts'
 export type { TerminalState } from '../terminal/terminal-state.ts'
 export type { Environment } from '../profiles/profile.ts'
 export type { MovedNode } from '../topology/moved-node-data.ts'

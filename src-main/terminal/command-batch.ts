@@ -10,7 +10,7 @@ import { isPlain, type Request } from '../client/router/slot-pipeline.ts'
 import { connectFailureLine } from './connect-failure-line.ts'
 import { type Conversation, redirectLine, type Screen } from './conversation.ts'
 import type { LineCommand } from './line-command.ts'
-import { formatReply } from './reply-format.ts'
+import { formatReply } from '../client/replies/reply-format.ts'
 import type { TerminalLink } from './terminal-link.ts'
 
 /** With fewer commands than this, reading the server's command table costs more than pipelining saves. */

@@ -11,14 +11,14 @@ import { nextHop } from '../client/next-hop.ts'
 import { connectFailureLine } from './connect-failure-line.ts'
 import { helpText } from './help-text.ts'
 import type { KnownDocs } from './known-docs.ts'
-import { formatPush, formatReply, type ReplyFormat } from './reply-format.ts'
+import { formatPush, formatReply, type ReplyFormat } from '../client/replies/reply-format.ts'
 import { safeLine } from '../shared/quoting/screen-safety.ts'
 import { endsTransaction, SessionState } from './session-state.ts'
 import type { FollowedRedirect, TerminalLink } from './terminal-link.ts'
 import { formatTable } from './tables/reply-table.ts'
 import { ENGLISH, type TerminalWords } from './terminal-words.ts'
 import { loginOf } from './typed-login.ts'
-import { repliesWithText } from './verbatim-command.ts'
+import { repliesWithText } from '../client/replies/verbatim-command.ts'
 
 /** Where a conversation prints. */
 export interface Screen {

@@ -4,7 +4,7 @@ import { splitInlineArguments } from '../shared/quoting/inline.ts'
 import { textFromBytes, textFromRawBytes } from '../shared/text.ts'
 import { withHiddenSecrets } from '../client/commands/hidden-secrets.ts'
 import { isTarget, type Target } from './broadcast/node-roll.ts'
-import { modeNamed, type OutputMode } from './reply-format.ts'
+import { modeNamed, type OutputMode } from '../client/replies/reply-format.ts'
 
 const SECRET_OPTIONS = [
   '--pass',

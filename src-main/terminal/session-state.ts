@@ -4,7 +4,7 @@ import type { Bytes } from '../shared/bytes.ts'
 import type { RespValue } from '../resp/reply-value.ts'
 import type { Target } from './broadcast/node-roll.ts'
 import type { LineCommand } from './line-command.ts'
-import type { ReplyFormat } from './reply-format.ts'
+import type { ReplyFormat } from '../client/replies/reply-format.ts'
 import type { TerminalState } from './terminal-state.ts'
 import { loginOf } from './typed-login.ts'
 

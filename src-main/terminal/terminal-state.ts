@@ -1,7 +1,7 @@
 import type { NodeAddress } from '../shared/address.ts'
 import type { Progress } from '../trib/event.ts'
 import type { Target } from './broadcast/node-roll.ts'
-import type { OutputMode } from './reply-format.ts'
+import type { OutputMode } from '../client/replies/reply-format.ts'
 
 /** What a session is doing, to be shown next to its terminal. */
 export interface TerminalState {

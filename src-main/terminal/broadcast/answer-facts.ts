@@ -5,7 +5,7 @@ import { textFromBytes } from '../../shared/text.ts'
 import { safeLine } from '../../shared/quoting/screen-safety.ts'
 import { cellText } from '../tables/cell-text.ts'
 import { pairsOf } from '../tables/paired-replies.ts'
-import { repliesWithText } from '../verbatim-command.ts'
+import { repliesWithText } from '../../client/replies/verbatim-command.ts'
 
 /** One part of an answer. Its label matches it to the same part of the other nodes' answers. */
 export interface Fact {

@@ -3,7 +3,7 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { quoted } from '../../shared/quoting/quoted.ts'
 import { replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { textFromBytes } from '../../shared/text.ts'
-import { formatReply, STANDARD_FORMAT } from '../reply-format.ts'
+import { formatReply, STANDARD_FORMAT } from '../../client/replies/reply-format.ts'
 import { safeLine } from '../../shared/quoting/screen-safety.ts'
 
 /** A reply on one line, for a cell. Strings have quotes only if needed, and aggregates are JSON. */

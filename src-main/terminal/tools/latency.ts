@@ -1,5 +1,5 @@
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
-import type { OutputMode } from '../reply-format.ts'
+import type { OutputMode } from '../../client/replies/reply-format.ts'
 import { rounds } from './rounds.ts'
 import { type ToolRun, twoPlaces } from './tool.ts'
 

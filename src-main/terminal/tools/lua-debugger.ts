@@ -6,7 +6,7 @@ import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.t
 import { bytesFromText } from '../../shared/text.ts'
 import { formatAddress } from '../../shared/address.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
-import { formatStandard } from '../reply-format.ts'
+import { formatStandard } from '../../client/replies/reply-format.ts'
 import { ToolFailure, type ToolRun, unlessError } from './tool.ts'
 
 const GREETING =

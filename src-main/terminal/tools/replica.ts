@@ -1,6 +1,6 @@
 import { ReplyDecoder } from '../../resp/reply-decoder.ts'
 import { requestBytes } from '../../resp/request-bytes.ts'
-import { formatReply, STANDARD_FORMAT } from '../reply-format.ts'
+import { formatReply, STANDARD_FORMAT } from '../../client/replies/reply-format.ts'
 import { MARK_BYTES, replconf, SyncStream } from './sync-stream.ts'
 import type { ToolRun } from './tool.ts'
 

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
 import type { ClusterClient } from '../../client/router/cluster-client.ts'
-import type { OutputMode } from '../reply-format.ts'
+import type { OutputMode } from '../../client/replies/reply-format.ts'
 import type { ToolOptions } from './tool-options.ts'
 
 /* A tool is what redis-cli does in place of a command: --scan, --stat, --pipe and so on. Each prints what redis-cli 7.0 prints. */

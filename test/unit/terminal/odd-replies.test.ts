@@ -7,7 +7,7 @@ import { targetNodesIn, type Target } from '../../../src-main/terminal/broadcast
 import { codePointWidth, cutToWidth, displayWidth } from '../../../src-main/terminal/display-width.ts'
 import { HistorySearch } from '../../../src-main/terminal/history-search.ts'
 import { History } from '../../../src-main/terminal/history.ts'
-import { STANDARD_FORMAT } from '../../../src-main/terminal/reply-format.ts'
+import { STANDARD_FORMAT } from '../../../src-main/client/replies/reply-format.ts'
 import { SessionState } from '../../../src-main/terminal/session-state.ts'
 import { pairsOf, recordsOf } from '../../../src-main/terminal/tables/paired-replies.ts'
 import { formatTable } from '../../../src-main/terminal/tables/reply-table.ts'

@@ -1,8 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { ReplyDecoder } from '../../../src-main/resp/reply-decoder.ts'
 import type { RespValue } from '../../../src-main/resp/reply-value.ts'
-import { formatPush, formatReply, formatStandard, STANDARD_FORMAT } from '../../../src-main/terminal/reply-format.ts'
-import { repliesWithText } from '../../../src-main/terminal/verbatim-command.ts'
+import {
+  formatPush,
+  formatReply,
+  formatStandard,
+  STANDARD_FORMAT,
+} from '../../../src-main/client/replies/reply-format.ts'
+import { repliesWithText } from '../../../src-main/client/replies/verbatim-command.ts'
 
 function reply(wire: string): RespValue {
   const decoder = new ReplyDecoder()

@@ -6,8 +6,8 @@ import {
   modeNamed,
   STANDARD_FORMAT,
   type OutputMode,
-} from '../../../src-main/terminal/reply-format.ts'
-import { repliesWithText } from '../../../src-main/terminal/verbatim-command.ts'
+} from '../../../src-main/client/replies/reply-format.ts'
+import { repliesWithText } from '../../../src-main/client/replies/verbatim-command.ts'
 
 const bulk = (bytes: string): RespValue => ({ type: 'bulk', bytes })
 const integer = (value: number): RespValue => ({ type: 'integer', value: BigInt(value) })

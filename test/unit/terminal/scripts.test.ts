@@ -4,7 +4,7 @@ import { ClusterClient } from '../../../src-main/client/router/cluster-client.ts
 import type { CommandTrace } from '../../../src-main/client/router/hop-trace.ts'
 import { ClusterLink } from '../../../src-main/terminal/cluster-link.ts'
 import { Conversation, isStreamCommand, type ConversationOptions } from '../../../src-main/terminal/conversation.ts'
-import { STANDARD_FORMAT } from '../../../src-main/terminal/reply-format.ts'
+import { STANDARD_FORMAT } from '../../../src-main/client/replies/reply-format.ts'
 import { memoryCluster } from '../client/memory-cluster.ts'
 import { nodeAt, OK, type MemoryNodes } from '../client/memory-nodes.ts'
 import { withoutWaiting } from '../client/no-waiting.ts'

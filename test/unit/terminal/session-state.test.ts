@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { RespValue } from '../../../src-main/resp/reply-value.ts'
-import { STANDARD_FORMAT } from '../../../src-main/terminal/reply-format.ts'
+import { STANDARD_FORMAT } from '../../../src-main/client/replies/reply-format.ts'
 import { SessionState } from '../../../src-main/terminal/session-state.ts'
 
 const OK: RespValue = { type: 'simple', text: 'OK' }

@@ -7,7 +7,7 @@ import { ClusterClient } from '../../../../src-main/client/router/cluster-client
 import { ClusterLink } from '../../../../src-main/terminal/cluster-link.ts'
 import { Conversation } from '../../../../src-main/terminal/conversation.ts'
 import { LineRunner } from '../../../../src-main/terminal/line-runner.ts'
-import { STANDARD_FORMAT } from '../../../../src-main/terminal/reply-format.ts'
+import { STANDARD_FORMAT } from '../../../../src-main/client/replies/reply-format.ts'
 import { type Answer, type MemoryNodes, nodeAt } from '../../client/memory-nodes.ts'
 import { useStillTime } from '../../../tools/support/still-time.ts'
 import { HOST, moved, oneServer, type Ran, tool, twoPrimaries, workOf } from './two-primaries.ts'

@@ -1,6 +1,6 @@
-import type { Bytes } from '../shared/bytes.ts'
-import { quoted } from '../shared/quoting/quoted.ts'
-import { replyBytes, replyItems, type RespValue } from '../resp/reply-value.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { quoted } from '../../shared/quoting/quoted.ts'
+import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { jsonAsciiQuoted, jsonQuoted } from './json-quoting.ts'
 
 /** The output modes of redis-cli: the one for terminals (--no-raw), --raw, --csv, --json and --quoted-json. `table` is our addition. */

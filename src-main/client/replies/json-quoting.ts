@@ -1,5 +1,5 @@
-import type { Bytes } from '../shared/bytes.ts'
-import { quoted } from '../shared/quoting/quoted.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { quoted } from '../../shared/quoting/quoted.ts'
 
 const NAMED: ReadonlyMap<string, string> = new Map([
   ['\\', '\\\\'],

@@ -1,5 +1,5 @@
-import { asciiLower } from '../shared/ascii.ts'
-import type { Bytes } from '../shared/bytes.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /**
  * Whether a command replies with text for people, such as INFO or CLUSTER NODES. redis-cli prints it unchanged, without quotes or an
