@@ -36,6 +36,7 @@
     {#if connection !== undefined}<TypedName
         {connection}
         testId="{testId}-name"
+        autofocus
         onjudged={(isRight) => (isNamed = isRight)}
       />{/if}
     <footer class="button-row">

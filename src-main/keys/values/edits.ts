@@ -121,7 +121,9 @@ async function change(line: KeyLine, place: Place, version: string, value: Bytes
 /** Some modules drop the key's expiry when they replace a whole document, so that is set again. */
 async function changeDocument(line: KeyLine, checks: readonly Check[], value: Bytes): Promise<EditOutcome> {
   const { key } = line
-  const write = ['JSON.SET', key, '.', value]
+  // Kvrocks knows only `$` as the root, which RedisJSON 1 would take for the name of a member.
+  const root = (await line.ask(['JSON.TYPE', key, '.']))[0]!
+  const write = ['JSON.SET', key, root.type === 'error' && root.message.includes("Expected '$'") ? '$' : '.', value]
   const lasts = replyIs(['PTTL', key], '-1', 'changed')
   if (numberOf(await line.read(lasts.command))! < 0)
     return writeChecked(line, { checks: [...checks, lasts], writes: [write] })

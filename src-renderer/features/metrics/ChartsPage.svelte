@@ -7,7 +7,7 @@
   import { CHARTS, formatTimeOfDay } from './metric-charts.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
   import { historyOf } from '../change/change-history.ts'
-  import { eventsIn } from './chart-events.ts'
+  import { eventsIn, jobsWritingTo } from './chart-events.ts'
   import { ROLE_CHOICES, SPANS_MS } from './metric-charts.svelte.ts'
   import Chart from './Chart.svelte'
   import Remark from './Remark.svelte'
@@ -21,8 +21,9 @@
   const sharesProcess = $derived(charts.listed.some((watched) => watched.sharesProcess))
   const lastIndex = $derived(charts.rounds.length - 1)
   const changes = $derived(historyOf(app.changes.of(connection.connectionId)))
+  const jobs = $derived(jobsWritingTo(connection.connectionId, app.bulk.jobs))
   const events = $derived(
-    eventsIn(charts.range, app.timeLine.of(connection.connectionId).entries, changes, app.messages),
+    eventsIn(charts.range, app.timeLine.of(connection.connectionId).entries, { changes, jobs }, app.messages),
   )
   const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve))
 

@@ -17,7 +17,14 @@
     { id: 'section', title: text.section, kind: 'exact', of: ({ section }) => section, isOfGroup: true },
     { id: 'name', title: text.name, kind: 'exact', of: ({ name }) => name, isOfGroup: true },
     nodeColumn(table),
-    { id: 'value', title: text.value, kind: 'exact', of: ({ value }) => value, isWide: true },
+    {
+      id: 'value',
+      title: text.value,
+      kind: 'exact',
+      of: ({ value }) => value,
+      searchText: ({ name, value }) => `${name}:${value}`,
+      isWide: true,
+    },
   ])
   const fieldOf = ({ section, name }: InfoRow): string => `${section} ${name}`
 

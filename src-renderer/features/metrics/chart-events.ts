@@ -1,3 +1,4 @@
+import type { JobReport } from '../../../src-main/contract/bulk.ts'
 import type { HistoryEntry } from '../../../src-main/contract/model.ts'
 import type { Messages } from '../../i18n/en.ts'
 import type { HistoryEntry as Change } from '../change/change-history.ts'
@@ -12,11 +13,19 @@ export interface ChartEvent {
 
 const MAX_EVENTS = 12
 
-/** The latest failovers, and the starts of Slotscope's own changes, in their order. */
+/** The bulk jobs that write to this connection. A copy writes to its target. */
+export function jobsWritingTo(connectionId: string, jobs: readonly JobReport[]): JobReport[] {
+  return jobs.filter(
+    ({ order, connectionId: ownId }) =>
+      order.kind !== 'export' && (order.kind === 'copy' ? order.targetId : ownId) === connectionId,
+  )
+}
+
+/** The latest failovers, and the starts of Slotscope's own changes and bulk jobs, in their order. */
 export function eventsIn(
   { fromMs, toMs }: TimeRange,
   seen: readonly HistoryEntry[],
-  changes: readonly Change[],
+  { changes, jobs }: { readonly changes: readonly Change[]; readonly jobs: readonly JobReport[] },
   messages: Messages,
 ): ChartEvent[] {
   const failovers = seen.flatMap(({ atMs, changes: own }): ChartEvent[] => {
@@ -30,7 +39,12 @@ export function eventsIn(
     atMs: startedAtMs,
     text: messages.changes.titles[kind] ?? kind,
   }))
-  return [...failovers, ...started]
+  const written = jobs.map(({ order, startedAtMs }): ChartEvent => ({
+    kind: 'change',
+    atMs: startedAtMs,
+    text: messages.bulk.titles[order.kind],
+  }))
+  return [...failovers, ...started, ...written]
     .filter(({ atMs }) => fromMs <= atMs && atMs <= toMs)
     .sort((a, b) => a.atMs - b.atMs)
     .slice(-MAX_EVENTS)

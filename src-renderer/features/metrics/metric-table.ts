@@ -9,6 +9,8 @@ export type Column<R> = {
   readonly title: string
   /** A word beside the value. */
   readonly mark?: (row: R) => string | undefined
+  /** What the filter searches, if that is more than the cell's text. */
+  readonly searchText?: (row: R) => string
   /** Shown only in the first row of a group. */
   readonly isOfGroup?: boolean
 } & (
@@ -90,7 +92,9 @@ export function matchingRows<R>(
   const lower = wanted.toLowerCase()
   const hasText = (row: R): boolean =>
     columns.some(
-      (column) => (column.kind === 'exact' || column.kind === 'words') && column.of(row).toLowerCase().includes(lower),
+      (column) =>
+        (column.kind === 'exact' || column.kind === 'words') &&
+        (column.searchText ?? column.of)(row).toLowerCase().includes(lower),
     )
   const hasNode = (row: R): boolean =>
     columns.some((column) =>

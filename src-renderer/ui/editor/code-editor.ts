@@ -68,6 +68,10 @@ export class CodeEditor {
     this.focus()
   }
 
+  redraw(): void {
+    this.#view.dispatch()
+  }
+
   focus(): void {
     this.#view.focus()
   }

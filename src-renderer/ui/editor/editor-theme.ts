@@ -17,6 +17,10 @@ export const THEME = EditorView.theme({
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'inherit', lineHeight: '1.5' },
   '.cm-content': { caretColor: 'var(--ink)' },
+  '.cm-cursor': { borderLeftColor: 'var(--ink)' },
+  '.cm-selectionBackground, &.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground': {
+    background: 'var(--accent-soft)',
+  },
   '.cm-gutters': { border: 'none', background: 'var(--surface-sunken)', color: 'var(--ink-soft)' },
   '.cm-foldPlaceholder': CONTROL,
   '.cm-panels': { borderColor: 'var(--line)', background: 'var(--surface)', color: 'var(--ink)' },

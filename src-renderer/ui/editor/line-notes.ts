@@ -19,7 +19,9 @@ export interface LineNote {
   readonly isBad: boolean
 }
 
-type Ask = (lines: readonly string[]) => Promise<readonly (LineNote | undefined)[]>
+/** Its words are chosen when it is drawn, in the language of that moment. */
+type Answer = () => LineNote | undefined
+type Ask = (lines: readonly string[]) => Promise<readonly Answer[]>
 
 class Note extends WidgetType {
   readonly #note: LineNote
@@ -47,7 +49,7 @@ class Notes {
   decorations: DecorationSet = Decoration.none
   readonly #view: EditorView
   readonly #ask: Ask
-  #notes = new Map<string, LineNote | undefined>()
+  #notes = new Map<string, Answer | undefined>()
   #timer: ReturnType<typeof setTimeout> | undefined
   #turn = 0
 
@@ -60,7 +62,7 @@ class Notes {
   update({ docChanged, viewportChanged }: ViewUpdate): void {
     if (docChanged || viewportChanged) this.#askIn(ASK_AFTER_MS)
     const marks = this.#linesInSight.flatMap(({ text, to }) => {
-      const note = this.#notes.get(text)
+      const note = this.#notes.get(text)?.()
       return note === undefined ? [] : [Decoration.widget({ widget: new Note(note), side: 1 }).range(to)]
     })
     this.decorations = Decoration.set(marks)

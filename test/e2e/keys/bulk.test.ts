@@ -8,6 +8,7 @@ import { type RunningSandbox, startSandbox } from '../../../src-main/library.ts'
 import { CHROMIUM, screenshot } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { SAVED_FORMS } from '../../tools/support/saved-forms.ts'
+import { showView } from '../../tools/support/views.ts'
 import { seriousFindings } from '../accessible.ts'
 import { storyLooks } from '../story-looks.ts'
 import { WAIT } from '../waiting.ts'
@@ -251,6 +252,12 @@ describe.skipIf(isMissing(CHROMIUM, 'bulk work in the page')).each(LOOKS)(
           report.startsWith('\ufeffwhat,'),
           report.includes(',"""=1+1{a}""",'),
         ]).toEqual([counts[2], true, true])
+
+        await showView(page, 'figures')
+        await at('figures-events')
+          .getByText(/Delete keys|删除键/)
+          .last()
+          .waitFor()
       },
     )
   },

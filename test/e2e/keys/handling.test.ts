@@ -82,7 +82,7 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
       await shows('commands-confirm', 'database 0')
       await picturesOf(page, 'commands-confirm')
       expect(await shop.cluster.keyTotal()).toBe(0)
-      await page.getByTestId('commands-confirm-name').fill('shop')
+      await page.keyboard.type('shop')
       await page.keyboard.press('Enter')
       await shows('commands-summary', '2 of 3 ran without an error. 1 failed.')
       expect(await shop.client.hget('b', 'f')).toBe(HOSTILE)

@@ -133,6 +133,8 @@ describe.skipIf(isMissing(CHROMIUM, 'figures in the page')).each(LOOKS)(
         .poll(() => rows().locator('[data-column=value]').allInnerTexts(), WAIT)
         .toEqual(expect.arrayContaining(ports.map(String)))
       await lookAt('info')
+      await page.getByTestId('figures-filter').fill(`tcp_port:${ports[0]}`)
+      await expect.poll(() => rows().locator('[data-column=value]').allInnerTexts(), WAIT).toEqual([String(ports[0])])
 
       for (const node of nodes.slice(0, 2)) {
         await node.config('SET', 'slowlog-log-slower-than', '0')

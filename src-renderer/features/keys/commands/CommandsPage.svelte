@@ -27,7 +27,8 @@
   const docs = app.bridge.call('commands.docs', address).then((result) => (result.ok ? result.value : []))
   let editor = $state.raw<{ readonly mode: CommandMode; readonly code: CodeEditor }>()
   let hasSelection = $state(false)
-  let scriptNote = $state.raw<LineNote>()
+  let scriptRoute = $state.raw<CommandRoute | null>()
+  const scriptNote = $derived(noteOf(scriptRoute))
   let toConfirm = $state.raw<PlanSummary>()
   const runsSelection = $derived(hasSelection && draft.mode === 'commands')
 
@@ -44,7 +45,7 @@
     let isOver = false
     void import('./command-languages.ts').then((parts) => {
       if (isOver) return
-      const notes = parts.lineNotes(async (lines) => (await draft.routes(lines)).map(noteOf))
+      const notes = parts.lineNotes(async (lines) => (await draft.routes(lines)).map((route) => () => noteOf(route)))
       code = new parts.CodeEditor(host, {
         text: draft.texts[mode] ?? parts.appended(undefined, ''),
         extension: [
@@ -89,9 +90,15 @@
   })
 
   $effect(() => {
+    const code = editor?.code
+    void app.messages
+    untrack(() => code?.redraw())
+  })
+
+  $effect(() => {
     let isLatest = true
     void app.topology
-    if (draft.mode === 'lua') void draft.routes().then(([route]) => isLatest && (scriptNote = noteOf(route)))
+    if (draft.mode === 'lua') void draft.routes().then(([route]) => isLatest && (scriptRoute = route))
     return () => (isLatest = false)
   })
 </script>

@@ -12,7 +12,7 @@ import {
 import { bracketMatching, indentOnInput, StreamLanguage, syntaxHighlighting } from '@codemirror/language'
 import { lua } from '@codemirror/legacy-modes/mode/lua'
 import { type Extension, Prec } from '@codemirror/state'
-import { EditorView, keymap, placeholder } from '@codemirror/view'
+import { drawSelection, EditorView, keymap, placeholder } from '@codemirror/view'
 import type { CommandAnswers } from '../../../../src-main/contract/commands.ts'
 import { HIGHLIGHTS } from '../../../ui/editor/editor-theme.ts'
 
@@ -67,8 +67,9 @@ export function luaLanguage(docs: Docs, example: string): Extension {
   return [StreamLanguage.define(lua), bracketMatching(), indentOnInput(), placeholder(example), completing(complete)]
 }
 
+/** The selection decides what runs, so it stays in sight while the focus is on a button or a dialog. */
 export function onSelection(listener: (hasSelection: boolean) => void): Extension {
-  return EditorView.updateListener.of(({ state }) => listener(!state.selection.main.empty))
+  return [drawSelection(), EditorView.updateListener.of(({ state }) => listener(!state.selection.main.empty))]
 }
 
 /** @param before matches the line up to the cursor; its first group is what was typed of a command's name */
