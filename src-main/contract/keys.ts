@@ -24,6 +24,8 @@ export const keySchemas = {
   'keys.rescan': v.object({ searchId: id }),
   /** The names of all keys found, also in closed folders. */
   'keys.names': v.object({ searchId: id, most: v.pipe(count, v.maxValue(1000)) }),
+  /** Those of these names that the search no longer lists. */
+  'keys.unlisted': v.object({ searchId: id, names: v.pipe(v.array(key), v.maxLength(MAX_ROWS)) }),
   'keys.fold': v.object({ searchId: id, folder: key, isOpen: v.boolean() }),
   /** Tells the list of a key that the user has made, renamed or deleted. */
   'keys.note': v.object({ searchId: id, added: v.optional(key), removed: v.optional(key) }),
@@ -43,6 +45,7 @@ export interface KeyAnswers {
   'keys.rescan': null
   /** Null if there are more than `most`, or one is too long to be sent. */
   'keys.names': readonly string[] | null
+  'keys.unlisted': readonly string[]
   'keys.fold': null
   'keys.note': null
   'keys.facts': readonly KeyFacts[]

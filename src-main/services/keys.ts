@@ -82,6 +82,10 @@ export function keyCalls(context: ServiceContext): CallTable<keyof KeyAnswers> {
       return null
     },
     'keys.names': ({ searchId, most }, { sessionId }) => shownNames(searches.get(sessionId, searchId).tree, most),
+    'keys.unlisted': ({ searchId, names }, { sessionId }) => {
+      const { tree } = searches.get(sessionId, searchId)
+      return names.filter((name) => !tree.has(bytesFromExact(name)))
+    },
     'keys.fold': async ({ searchId, folder, isOpen }, { sessionId }) => {
       await searches.get(sessionId, searchId).tree[isOpen ? 'reveal' : 'close'](bytesFromExact(folder))
       return null

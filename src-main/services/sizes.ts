@@ -49,7 +49,7 @@ export function sizeCalls(context: ServiceContext): CallTable<keyof SizeAnswers>
     'sizes.report': (asked) => surveyOf(asked)?.report ?? null,
     'sizes.histograms': ({ connectionId, keyspace }) => readHistograms(connections.get(connectionId).reachOf(keyspace)),
     'sizes.trackHotKeys': ({ connectionId, keyspace }) =>
-      trackHotKeys(connections.reachForChange(connectionId, keyspace)),
+      trackHotKeys(connections.reachForChange(connectionId, keyspace).pinned()),
     'sizes.hotKeys': ({ connectionId, keyspace }) => readHotKeys(connections.get(connectionId).reachOf(keyspace)),
     'sizes.export': ({ table, ...asked }) => {
       const survey = surveyOf(asked)

@@ -59,6 +59,10 @@ export class KeyTree {
     return this.#all.rankOf(prefix + BEYOND) - this.#all.rankOf(prefix)
   }
 
+  has(key: Bytes): boolean {
+    return this.#all.has(key)
+  }
+
   /** @returns false if it was there */
   add(key: Bytes): boolean {
     if (!this.#all.add(key)) return false

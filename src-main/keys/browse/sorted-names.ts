@@ -19,6 +19,10 @@ export class SortedNames {
     return this.#size
   }
 
+  has(name: Bytes): boolean {
+    return this.at(this.rankOf(name)) === name
+  }
+
   /** @returns false if it was there */
   add(name: Bytes): boolean {
     if (this.#blocks.length === 0) this.#blocks.push([])

@@ -11,6 +11,8 @@ import type { CommandRouter, ReadCommand } from './command-router.ts'
 
 const MAX_PROBLEMS = 100
 const LINES_A_TURN = 2000
+/** They have no key, and do the same at any node. */
+const OF_ANY_NODE = /^(ping|echo|time|publish)$/
 
 /** One command, or those between MULTI and EXEC. */
 export interface PlanStep {
@@ -29,6 +31,8 @@ export class CommandPlan {
   commandCount = 0
   writeCount = 0
   #transaction: PlanStep | undefined
+  /** In the open transaction. */
+  #keylessLines: number[] = []
 
   private constructor(router: CommandRouter) {
     this.router = router
@@ -63,6 +67,7 @@ export class CommandPlan {
     if (transaction === undefined) return void this.steps.push({ line, commands: [args], isTransaction: false, key })
     transaction.commands.push(args)
     transaction.key ??= key
+    if (key === undefined && !OF_ANY_NODE.test(name)) this.#keylessLines.push(line)
     if (key !== undefined && this.router.isCluster && slotOfKeys([transaction.key!, key]) === 'mixed')
       this.#refuse(line, commandsMessages.transactionCrossSlot)
   }
@@ -70,6 +75,9 @@ export class CommandPlan {
   #mark(line: number, name: 'multi' | 'exec'): void {
     if ((name === 'multi') !== (this.#transaction === undefined))
       return this.#refuse(line, name === 'multi' ? commandsMessages.nestedMulti : commandsMessages.noMulti)
+    if (this.#transaction?.key !== undefined && this.router.isCluster)
+      for (const keyless of this.#keylessLines) this.#refuse(keyless, commandsMessages.keylessInTransaction)
+    this.#keylessLines = []
     if (this.#transaction?.commands.length) this.steps.push(this.#transaction)
     this.#transaction = name === 'multi' ? { line, commands: [], isTransaction: true, key: undefined } : undefined
   }

@@ -113,7 +113,8 @@ export class CommandRun {
     const at = key === undefined ? this.#plan.router.home : this.#cluster.ownerOf(key)
     if (at === undefined) return { reply: localError(topologyMessages.noPrimary), fate: 'unsent', at }
     let sent = await this.#tryTransaction(commands, at, false)
-    for (let hop = 1; hop < MAX_REDIRECTS && sent.reply.type === 'error'; hop++) {
+    // If its keys are not known, it may have a command that is meant for this node.
+    for (let hop = 1; key !== undefined && hop < MAX_REDIRECTS && sent.reply.type === 'error'; hop++) {
       // A redirect discards the whole transaction, so none of it has run.
       const redirect = parseRedirect(sent.reply.message, sent.at!.host)
       if (redirect === undefined) break

@@ -12,6 +12,8 @@ export const commandsMessages = defineMessages('commands', {
   noMulti: 'This EXEC has no MULTI.',
   nestedMulti: 'A transaction is open already.',
   transactionCrossSlot: 'The keys of this transaction are in different slots.',
+  keylessInTransaction:
+    'It has no key, but would run at the node of this transaction’s keys. Move it out of the transaction.',
   protocolFile: 'This is in the Redis protocol, not one command a line. Send it with: slotscope cli --pipe',
   tooLarge: (megabytes: number) =>
     `The editor takes up to ${megabytes} MB. Send a larger file with: slotscope cli -c < FILE`,

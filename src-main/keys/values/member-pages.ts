@@ -10,6 +10,7 @@ import { type KeyLine, numberOf } from './key-line.ts'
 import { previewOf } from './preview.ts'
 import { vectorPage } from './vector-set.ts'
 import type { CollectionType, MemberPage, MemberRow } from './value-data.ts'
+import { versionOf } from './version.ts'
 
 export interface PageOrder {
   readonly type: CollectionType
@@ -65,6 +66,7 @@ async function listPage(
     label: String(first + at),
     preview: previewOf(item),
     sizeBytes: item.sizeBytes,
+    version: versionOfWhole(item),
   }))
   if (isReversed) return { rows: rows.reverse(), next: first > 0 ? String(first - 1) : undefined }
   return { rows, next: last + 1 < length ? String(last + 1) : undefined }
@@ -173,7 +175,12 @@ function namedRow(type: keyof typeof SCANS, [name, value]: readonly Clip[]): Mem
     label: previewOf(name!),
     preview: value === undefined ? '' : previewOf(value),
     sizeBytes: (type === 'hash' ? value! : name!).sizeBytes,
+    version: type === 'hash' ? versionOfWhole(value!) : undefined,
   }
+}
+
+function versionOfWhole(clip: Clip): string | undefined {
+  return isWhole(clip) ? versionOf(clip.bytes) : undefined
 }
 
 function globOf(pattern: Bytes): Bytes {

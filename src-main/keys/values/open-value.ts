@@ -43,8 +43,7 @@ export async function openValue(
   const shown = await formatter.show(stretch, choice === 'auto' ? likelyFormatAt(place, stretch) : choice, part)
   const canBeEdited =
     isWhole(found) && canBeSavedBack(shown.formats) && place.type !== 'array' && place.type !== 'vectorset'
-  const preview = place.type === 'list' && stretch.startByte === 0 ? previewOf(found) : undefined
-  return { ...facts, ...shown, preview, canBeEdited, canBeSaved: place.type === 'string' || isWhole(found) }
+  return { ...facts, ...shown, canBeEdited, canBeSaved: place.type === 'string' || isWhole(found) }
 }
 
 function likelyFormatAt({ type }: Place, { bytes }: Stretch): FormatChoice {

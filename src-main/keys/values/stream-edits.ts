@@ -1,15 +1,15 @@
-import type { RespValue } from '../../resp/reply-value.ts'
+import { replyItems, type RespValue } from '../../resp/reply-value.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
 import { doneIfCounted, hasType, replyIs, writeChecked, writeOnce } from './checked-write.ts'
-import { accepted, type KeyLine } from './key-line.ts'
+import { accepted, type KeyLine, numberOf } from './key-line.ts'
 import type { EditOutcome, StreamEdit } from './value-data.ts'
 
 /** @throws ValueRefusal, ConnectFailure: nothing was changed then */
 export function applyStreamEdit(line: KeyLine, edit: StreamEdit): Promise<EditOutcome> {
   const { key } = line
   const isStream = hasType(key, 'stream')
-  if (edit.kind === 'trim')
-    return writeChecked(line, { checks: [isStream], writes: [['XTRIM', key, edit.by, edit.threshold]] })
+  if (edit.kind === 'trim') return trim(line, edit)
   const group = bytesFromExact(edit.group)
   switch (edit.kind) {
     case 'acknowledge':
@@ -19,7 +19,7 @@ export function applyStreamEdit(line: KeyLine, edit: StreamEdit): Promise<EditOu
     case 'moveGroup':
       return writeOnce(line, [['XGROUP', 'SETID', key, group, edit.id]], outcomeOfGroup)
     case 'destroyGroup':
-      return writeOnce(line, [['XGROUP', 'DESTROY', key, group]], doneIfCounted)
+      return destroyGroup(line, group, edit.seenPendingCount)
     case 'removeConsumer': {
       const consumer = bytesFromExact(edit.consumer)
       return writeChecked(line, {
@@ -40,6 +40,26 @@ export function applyStreamEdit(line: KeyLine, edit: StreamEdit): Promise<EditOu
       })
     }
   }
+}
+
+async function trim(
+  line: KeyLine,
+  { by, threshold, seenLength }: Extract<StreamEdit, { kind: 'trim' }>,
+): Promise<EditOutcome> {
+  const { key } = line
+  const isCounted = by === 'MAXLEN' && seenLength !== undefined && /^\d+$/.test(threshold)
+  const leastKept = isCounted
+    ? numberOf(await line.read(['XLEN', key]))! - Math.max(0, seenLength - Number(threshold))
+    : 0
+  const kept = leastKept > Number(threshold) ? String(leastKept) : threshold
+  return writeChecked(line, { checks: [hasType(key, 'stream')], writes: [['XTRIM', key, by, kept]] })
+}
+
+async function destroyGroup(line: KeyLine, group: Bytes, seenPendingCount: number): Promise<EditOutcome> {
+  const [summary] = await line.ask(['XPENDING', line.key, group])
+  if (outcomeOfGroup(summary!) === 'gone') return 'gone'
+  if (numberOf(replyItems(summary)?.[0])! > seenPendingCount) return 'changed'
+  return writeOnce(line, [['XGROUP', 'DESTROY', line.key, group]], doneIfCounted)
 }
 
 function outcomeOfGroup(reply: RespValue): EditOutcome {

@@ -42,6 +42,8 @@ export interface MemberRow {
   /** The start of the value or of the entry's fields; the score. */
   readonly preview: string
   readonly sizeBytes: number
+  /** Of a list's item or a hash's value, as `OpenedValue` has it. Undefined for one that was too long to be read whole. */
+  readonly version?: string | undefined
   /** Of a hash's field that expires. */
   readonly ttlMs?: number | undefined
   /** Of a sorted set's member, if the scores on its page may all be those of GEOADD. */
@@ -67,8 +69,6 @@ export interface OpenedValue extends Shown {
   readonly sizeBytes: number
   /** An edit names the version that it started from. Empty for a long string, which is not edited. */
   readonly version: string
-  /** Of a list's item, as its row has it. */
-  readonly preview?: string | undefined
   readonly canBeSaved: boolean
   /** Whether `values.beginEdit` takes it, by its size and its formats. */
   readonly canBeEdited: boolean
@@ -129,7 +129,8 @@ export type NewMember =
 export type StreamEdit =
   | { readonly kind: 'acknowledge'; readonly group: string; readonly id: string }
   | { readonly kind: 'createGroup' | 'moveGroup'; readonly group: string; readonly id: string }
-  | { readonly kind: 'destroyGroup'; readonly group: string }
+  /** Only while it has no more pending entries than were seen. */
+  | { readonly kind: 'destroyGroup'; readonly group: string; readonly seenPendingCount: number }
   /** Only one without pending entries, which would be dropped with it. */
   | { readonly kind: 'removeConsumer'; readonly group: string; readonly consumer: string }
   /** Only while the entry has not been delivered again since it was seen. */
@@ -140,7 +141,13 @@ export type StreamEdit =
       readonly seenIdleMs: number
       readonly consumer: string
     }
-  | { readonly kind: 'trim'; readonly by: 'MAXLEN' | 'MINID'; readonly threshold: string }
+  /** By length, it deletes no more entries than it would have at the length that was seen. */
+  | {
+      readonly kind: 'trim'
+      readonly by: 'MAXLEN' | 'MINID'
+      readonly threshold: string
+      readonly seenLength?: number | undefined
+    }
 
 export type Edit =
   | StreamEdit

@@ -22,12 +22,15 @@
   const { keys: text, values: words } = $derived(app.messages)
 
   async function deleteAll(): Promise<EditResult> {
-    const [{ results }, { deletedAlready }] = [props, text]
+    const [{ results }, { deletedAlready, notFound, notFoundHint }] = [props, text]
+    let goneCount = 0
     const outcomes = await mapConcurrently(left, KEYS_AT_ONCE, async (key) => {
       if (isClosed) return { key, result: undefined }
       const address = { ...results.address, key }
       const result = await app.values.edit(address, { kind: 'delete' })
       if (result.outcome !== 'done' && result.outcome !== 'gone') return { key, result }
+      // It stays in the list, since it may be at a node that does not own its slot.
+      if (result.outcome === 'gone') return void (goneCount++, results.selected.delete(key))
       app.values.setDraft(address, undefined)
       if (results === app.keys.results && app.keys.opened === key) app.keys.opened = undefined
       await results.note({ removed: key })
@@ -35,7 +38,8 @@
     })
     const failed = outcomes.filter((each) => each !== undefined)
     left = failed.map(({ key }) => key)
-    if (isClosed && !isOne) app.notices.tell(deletedAlready(total - failed.length), '', 'warn')
+    if (isClosed && !isOne) app.notices.tell(deletedAlready(total - failed.length - goneCount), '', 'warn')
+    if (goneCount > 0) app.notices.tell(notFound(goneCount), notFoundHint, 'warn')
     const problems = failed.flatMap(({ result }) => result ?? [])
     // That a key may be gone matters more than that another one was refused.
     return problems.find(({ outcome }) => outcome !== 'refused') ?? problems[0] ?? { outcome: 'done' }

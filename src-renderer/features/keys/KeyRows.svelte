@@ -86,7 +86,8 @@
 
   /** @returns false for a key that means nothing here */
   function actOn({ key, ctrlKey, metaKey }: KeyboardEvent): boolean {
-    const name = keyOf(cursor.row ?? results.rowAt(active))
+    // The key that is open may not be in this list.
+    const name = cursorIndex === undefined ? undefined : keyOf(results.rowAt(cursorIndex))
     const names = results.selected.size > 0 ? [...results.selected] : name === undefined ? [] : [name]
     if (key === ' ' && (ctrlKey || metaKey)) toggle(active)
     else if (key === 'a' && (ctrlKey || metaKey)) void results.selectAll()

@@ -97,6 +97,7 @@ export class KeyResults {
 
   #take(view: KeyListView): void {
     const hasJustEnded = view.state === 'ended' && this.view?.state !== 'ended'
+    if (view.scannedAtMs !== this.view?.scannedAtMs) void this.#unselectUnlisted()
     this.view = view
     if (!hasJustEnded) return
     // With a type, an expiry or a slot, it takes a scan to look for a name.
@@ -104,6 +105,16 @@ export class KeyResults {
     if (view.keyCount === 0 && isName && view.progress?.isComplete !== false) this.#onLookedUp(undefined)
     else if (view.keyCount === 1 && view.progress === undefined)
       this.#onLookedUp(view.rows.find(({ kind }) => kind === 'key')?.name ?? this.filter.pattern)
+  }
+
+  /** A key that a second scan has dropped no longer matches the search, and nobody sees that it is selected. */
+  async #unselectUnlisted(): Promise<void> {
+    const [searchId, selected] = [await this.#searchId, [...this.selected]]
+    for (let at = 0; searchId !== undefined && at < selected.length; at += MAX_ROWS) {
+      const asked = { searchId, names: selected.slice(at, at + MAX_ROWS) }
+      for (const name of this.#valueOf(await this.#around.bridge.call('keys.unlisted', asked)) ?? asked.names)
+        this.selected.delete(name)
+    }
   }
 
   /** The keys from one row to another, without those in closed folders. @returns undefined if some of these rows are not loaded */

@@ -12,6 +12,7 @@ export const commandsZh: Translations['commands'] = {
   noMulti: '这个 EXEC 没有对应的 MULTI。',
   nestedMulti: '已有一个未结束的事务。',
   transactionCrossSlot: '这个事务的键位于不同的槽。',
+  keylessInTransaction: '它不带键，却会在这个事务的键所在的节点上运行。请把它移到事务之外。',
   protocolFile: '这是 Redis 协议格式，不是每行一条命令。请这样发送：slotscope cli --pipe',
   tooLarge: (megabytes) => `编辑器最多接受 ${megabytes} MB。更大的文件请这样发送：slotscope cli -c < FILE`,
   noSuchPrimary: (node) => `${node} 已不是主节点。请为不带键的命令另选一个。`,

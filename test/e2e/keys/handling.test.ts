@@ -175,12 +175,60 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
       await shows('pending-row', 'two')
       await picturesOf(page, 'stream-groups')
       await press('stream-entries')
+      await shop.client.xadd('events', '5-0', 'f', 5)
       await press('stream-trim')
       await page.getByTestId('value-dialog').locator('[name=threshold]').fill('1')
-      await shows('trim-note', '3 of the 4')
+      await shows('trim-note', '4 of the 5')
       await picturesOf(page, 'stream-trim')
       await answer()
       expect(await shop.client.xlen('events')).toBe(1)
+    })
+
+    it('a row is removed only with the value that it has shown, and a long one is opened first', async () => {
+      const start = 'x'.repeat(300)
+      await shop.client.rpush('jobs', `${start}1`, `${start}2`)
+      await shop.client.hset('job', 'state', 'new')
+      await shop.client.rpush('long', 'x'.repeat(70_000))
+      for (const [key, change] of [
+        ['jobs', () => shop.client.lpop('jobs')],
+        ['job', () => shop.client.hset('job', 'state', 'old')],
+      ] as const) {
+        await open(key)
+        await page.getByTestId('member-row').first().waitFor()
+        const rows = () => page.getByTestId('member-row').allInnerTexts()
+        const before = await rows()
+        await change()
+        await press('row-remove')
+        await expect.poll(rows, WAIT).not.toEqual(before)
+        expect(await page.getByTestId('value-dialog').count()).toBe(0)
+      }
+      await open('long')
+      await press('row-remove')
+      await page.getByTestId('member-detail').waitFor()
+    })
+
+    it('Delete takes only keys that are listed, and says which it has not found', async () => {
+      await Promise.all(['old:1', 'old:2', 'old:3'].map((key) => shop.client.set(key, 1, 'EX', 900)))
+      await open('job')
+      await page.getByTestId('keys-pattern').fill('old:*')
+      await page.getByTestId('keys-expiry').selectOption('3600')
+      await shows('keys-count', '3 keys')
+      await press('key-rows', 'Delete')
+      await press('key-rows', 'Control+a')
+      await shows('keys-selected', '3 selected')
+      expect(await page.getByTestId('value-dialog').count()).toBe(0)
+      await shop.client.persist('old:1')
+      await page.getByTestId('keys-auto-refresh').selectOption('5')
+      await shows('keys-selected', '2 selected')
+      await page.getByTestId('keys-auto-refresh').selectOption('0')
+      await press('key-rows', 'Delete')
+      await page.getByTestId('keys-delete-name').fill('shop')
+      await shop.client.del('old:2')
+      await answer()
+      await page.getByText('1 key was not found').waitFor()
+      await picturesOf(page, 'delete-not-found')
+      expect([await shop.client.exists('old:1'), await shop.client.exists('old:3')]).toEqual([1, 0])
+      await page.getByTestId('keys-expiry').selectOption('any')
     })
 
     it('positions, bitmaps, HyperLogLogs, arrays and vector sets show as what they are', async () => {

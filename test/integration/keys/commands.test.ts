@@ -120,6 +120,11 @@ for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2',
         expect([after.counts.error, await client.mget('{t}a', '{t}b')]).toEqual([2, ['1', '1']])
       })
 
+      it('refuses a command without a key in a transaction that goes to the node of its keys', async () => {
+        const { problems } = await check('MULTI\nFLUSHDB\nSET a 1\nPUBLISH c 1\nEXEC\nMULTI\nDBSIZE\nEXEC')
+        expect(problems.map(({ line }) => line)).toEqual([2])
+      })
+
       it('follows ASK and MOVED with a transaction', async () => {
         const slot = await client.cluster('KEYSLOT', 'b')
         const [from, to] = cluster.nodes

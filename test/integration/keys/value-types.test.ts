@@ -190,15 +190,18 @@ for (const kind of ['redis-6.2', 'valkey-9'] as const)
           await edit({ kind: 'claim', id: '1-0', consumer: 'two', seenIdleMs: 0 }),
           await pending(),
         ]).toEqual(['changed', 'done', 'changed', 'gone', 'done', ['1-0 two', '2-0 one']])
+        expect(await edit({ kind: 'destroyGroup', seenPendingCount: 1 })).toBe('changed')
         await edit({ kind: 'moveGroup', id: '4' })
         expect((await ask('values.groups', 's')).groups).toMatchObject([{ lastDeliveredId: '4-0', consumerCount: 2 }])
         await edit({ kind: 'trim', by: 'MINID', threshold: '3' })
         expect(await node.call('xlen', 's')).toBe(3)
-        await edit({ kind: 'trim', by: 'MAXLEN', threshold: '1' })
-        expect([await edit({ kind: 'destroyGroup' }), await edit({ kind: 'moveGroup', id: '0' })]).toEqual([
-          'done',
-          'gone',
-        ])
+        await edit({ kind: 'trim', by: 'MAXLEN', threshold: '1', seenLength: 2 })
+        expect(await node.call('xlen', 's')).toBe(2)
+        await edit({ kind: 'trim', by: 'MAXLEN', threshold: '1', seenLength: 2 })
+        expect([
+          await edit({ kind: 'destroyGroup', seenPendingCount: 2 }),
+          await edit({ kind: 'moveGroup', id: '0' }),
+        ]).toEqual(['done', 'gone'])
         expect(await node.call('xrange', 's', '-', '+')).toEqual([['5-0', ['f', '5']]])
       },
     )
@@ -233,6 +236,7 @@ for (const kind of ['redis-6.2', 'valkey-9'] as const)
       await lab.page.value('keys.sort', { searchId })
       await lists('k:', 'k:2', 'k:3', 'k:4', 'k:10')
       expect(await lab.page.value('keys.names', { searchId, most: 3 })).toBeNull()
+      expect(await lab.page.value('keys.unlisted', { searchId, names: ['k:1', 'k:2', 'z'] })).toEqual(['k:1', 'z'])
     })
   })
 

@@ -132,6 +132,9 @@ export const keysZh: typeof keysEn = {
     selectNone: '取消选择',
     tooFarApart: '这些行相距太远，无法一次选中。批量操作可以按模式处理任意数量的键。',
     deleteTitle: (count) => `删除 ${count} 个键？`,
+    notFound: (count) => `有 ${count} 个键未找到，因此没有删除`,
+    notFoundHint:
+      '如果重新扫描后仍列出这样的键，说明它位于不拥有其槽的节点上。要把它移到槽的所有者，请运行：slotscope trib fix --search-multiple-owners',
     deletedAlready: (count) => `所选的键中已有 ${count} 个被删除。`,
     deleteLead: '它们及其全部内容都将被删除，且无法撤销。',
     scannedAt: (time) => `扫描于 ${time}`,

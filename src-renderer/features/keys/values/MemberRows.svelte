@@ -8,7 +8,7 @@
   import { formatTimeLeft, labelOf, timeOfEntry } from './member-form.ts'
   import type { OpenKey } from './open-key.svelte.ts'
   import RemoveMemberDialog from './RemoveMemberDialog.svelte'
-  import { RowEdit, type SeenRow } from './row-edit.svelte.ts'
+  import { mustBeOpened, RowEdit, type SeenRow } from './row-edit.svelte.ts'
   import RowTool from './RowTool.svelte'
   import { getValues } from './values.svelte.ts'
 
@@ -34,9 +34,15 @@
   onDestroy(() => edit.end())
 
   async function begin(row: MemberRow) {
+    if (mustBeOpened(row)) return onopen(row.place!)
     opener = document.activeElement
     const read = await edit.read(row)
     if (read !== undefined && !edit.begin(read)) onopen(read.place)
+  }
+
+  async function askToRemove(row: MemberRow) {
+    if (mustBeOpened(row)) onopen(row.place!)
+    else toRemove = await edit.read(row)
   }
 
   async function finish(saves: boolean) {
@@ -120,7 +126,7 @@
               {isReadOnly}
               {whyNot}
               testId="row-remove"
-              onuse={async () => (toRemove = await edit.read(row))}
+              onuse={() => askToRemove(row)}
             />
           </td>
         {/if}

@@ -27,7 +27,7 @@
   {onclose}
 >
   <p class="mono truncate">
-    <bdi>{labelOf(place, words)}</bdi>{#if place.type === 'list'}{i18n.messages.app.colon}<bdi>
+    <bdi>{labelOf(place, words)}</bdi>{#if place.type === 'list' || place.type === 'hash'}{i18n.messages.app.colon}<bdi>
         {seen.text.slice(0, 100)}
       </bdi>{/if}
   </p>

@@ -4,38 +4,61 @@
     | { readonly kind: 'trim' }
     | { readonly kind: 'createGroup' }
     | { readonly kind: 'moveGroup' | 'acknowledge'; readonly group: string; readonly id: string }
-    | { readonly kind: 'destroyGroup'; readonly group: string; readonly pendingCount: number }
+    | { readonly kind: 'destroyGroup'; readonly group: string }
     | { readonly kind: 'removeConsumer'; readonly group: string; readonly consumer: string }
     | { readonly kind: 'claim'; readonly group: string; readonly id: string; readonly seenIdleMs: number }
 </script>
 
 <script lang="ts">
-  import { untrack } from 'svelte'
-  import type { StreamEdit } from '../../../../src-main/contract/values.ts'
+  import { onMount, untrack } from 'svelte'
+  import type { KeyHead, StreamEdit, StreamGroups } from '../../../../src-main/contract/values.ts'
   import { formatCount } from '../../../../src-main/shared/format.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import Failure from '../../../ui/Failure.svelte'
   import EditDialog from './EditDialog.svelte'
   import { timeOfEntry } from './member-form.ts'
-  import type { OpenKey } from './open-key.svelte.ts'
+  import { Latest, type OpenKey } from './open-key.svelte.ts'
+  import { getValues } from './values.svelte.ts'
 
   const { open, action, onclose }: { open: OpenKey; action: StreamAction; onclose: () => void } = $props()
   const ID = String.raw`\d{1,20}(-\d{1,20})?`
+  const RECOUNT_MS = 1000
   const i18n = getLanguage()
+  const { bridge } = getValues().around
   const words = $derived(i18n.messages.values)
   const { title, lead, action: label } = $derived(words.streams[action.kind])
   let name = $state('')
   let id = $state(untrack(() => (action.kind === 'moveGroup' ? action.id : '$')))
   let by = $state<'MAXLEN' | 'MINID'>('MAXLEN')
   let threshold = $state('')
+  // What would be lost is counted anew, since the stream may have been opened long ago.
+  const [head, groups] = [new Latest<KeyHead>(), new Latest<StreamGroups>()]
+  const length = $derived(head.value?.length)
+  const pendingCount = $derived(
+    groups.value?.groups.find((each) => 'group' in action && each.name === action.group)?.pendingCount,
+  )
+  const counted = $derived(action.kind === 'trim' ? head : action.kind === 'destroyGroup' ? groups : undefined)
   const trimNote = $derived.by(() => {
-    const length = open.head.value?.length
     if (by === 'MINID') return timeOfEntry(threshold)
     if (length === undefined || !/^\d+$/.test(threshold)) return undefined
     return words.trimCount(formatCount(Math.max(0, length - Number(threshold))), formatCount(length))
   })
 
+  onMount(() => {
+    recount()
+    const timer = setInterval(recount, RECOUNT_MS)
+    return () => clearInterval(timer)
+  })
+
+  function recount() {
+    if (counted?.isLoading !== false) return
+    if (counted === head) void head.take(bridge.call('values.head', open.address))
+    else void groups.take(bridge.call('values.groups', open.address))
+  }
+
   function editOf(): StreamEdit {
-    if (action.kind === 'trim') return { ...action, by, threshold }
+    if (action.kind === 'trim') return { ...action, by, threshold, seenLength: length }
+    if (action.kind === 'destroyGroup') return { ...action, seenPendingCount: pendingCount ?? 0 }
     if (action.kind === 'createGroup') return { ...action, group: name, id }
     if (action.kind === 'claim') return { ...action, consumer: name }
     return action.kind === 'moveGroup' ? { kind: 'moveGroup', group: action.group, id } : (action as StreamEdit)
@@ -48,6 +71,7 @@
   {lead}
   action={label}
   isGrave={['trim', 'destroyGroup', 'moveGroup'].includes(action.kind)}
+  isReady={counted === undefined || (counted.value !== undefined && counted.failure === undefined)}
   run={() => open.edit(editOf())}
   {onclose}
 >
@@ -60,7 +84,7 @@
     </p>
   {/if}
   {#if action.kind === 'destroyGroup'}<p>
-      {words.pendingEntries}{i18n.messages.app.colon}{formatCount(action.pendingCount)}
+      {words.pendingEntries}{i18n.messages.app.colon}{pendingCount === undefined ? '…' : formatCount(pendingCount)}
     </p>{/if}
   {#if action.kind === 'createGroup' || action.kind === 'claim'}
     <!-- svelte-ignore a11y_autofocus -->
@@ -101,4 +125,5 @@
     </div>
     <p class="value-faint" role="status" data-testid="trim-note">{trimNote ?? '\u00a0'}</p>
   {/if}
+  {#if counted?.failure}<Failure failure={counted.failure} />{/if}
 </EditDialog>

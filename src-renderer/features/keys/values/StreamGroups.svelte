@@ -74,7 +74,7 @@
                 subject={name}
                 {isReadOnly}
                 testId="group-destroy"
-                onuse={() => onask({ kind: 'destroyGroup', group: name, pendingCount })}
+                onuse={() => onask({ kind: 'destroyGroup', group: name })}
               />
             </td>
           </tr>

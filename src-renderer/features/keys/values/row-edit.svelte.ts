@@ -10,6 +10,11 @@ export interface SeenRow {
   readonly seen: OpenedValue
 }
 
+/** A row knows too little of a long value to tell whether it has changed, so that one has to be opened. */
+export function mustBeOpened({ place, version }: MemberRow): boolean {
+  return (place?.type === 'list' || place?.type === 'hash') && version === undefined
+}
+
 /** The member that is being changed in its row. Of a sorted set, that is the score. */
 export class RowEdit {
   current = $state.raw<SeenRow>()
@@ -28,15 +33,13 @@ export class RowEdit {
     return this.current !== undefined && JSON.stringify(place) === JSON.stringify(this.current.place)
   }
 
-  /** A row has only the start of a value, and no version. @returns undefined if it is no longer what the row shows */
-  async read({ place, preview, sizeBytes }: MemberRow): Promise<SeenRow | undefined> {
+  /** A row has only the start of a value. @returns undefined if it is no longer what the row shows */
+  async read({ place, version }: MemberRow): Promise<SeenRow | undefined> {
     const [{ bridge, language, notices }, own] = [this.#values.around, place as SeenRow['place']]
     const opened = await bridge.call('values.open', { ...this.#open.address, place: own, format: 'text' })
     if (!opened.ok) return void notices.fail(opened)
     const seen = opened.value
-    // In a list, another item may be at that index by now.
-    if (seen !== null && (own.type !== 'list' || (seen.sizeBytes === sizeBytes && seen.preview === preview)))
-      return { place: own, seen }
+    if (seen !== null && (version === undefined || seen.version === version)) return { place: own, seen }
     notices.fail({ code: 'REFUSED', message: language.messages.values.outcomes[seen === null ? 'gone' : 'changed'] })
     return void (await this.#open.refresh())
   }
