@@ -160,7 +160,8 @@ export interface ValueAnswers {
   'values.open': OpenedValue | null
   'values.piece': ValuePiece | null
   'values.vector': VectorElement | null
-  'values.asCommands': Transfer
+  /** `isLacking`: they leave out some of a stream's state. */
+  'values.asCommands': Transfer & { readonly isLacking: boolean }
   'values.groups': StreamGroups
   'values.group': GroupDetail
   'values.edit': EditOutcome

@@ -60,7 +60,10 @@ export function valueCalls({ connections }: ServiceContext, transfers: Transfers
       withKey(arg, (line) => openValue(line, formatter, arg.place, arg.format ?? 'auto', arg.part ?? 0)),
     'values.piece': (arg) => withKey(arg, (line) => readPiece(line, arg.place, arg.startByte)),
     'values.vector': (arg) => withKey(arg, (line) => readVector(line, arg.name)),
-    'values.asCommands': async (arg) => transfers.offer(await withKey(arg, asCommands)),
+    'values.asCommands': async (arg) => {
+      const { text, isLacking } = await withKey(arg, asCommands)
+      return { ...transfers.offer(text), isLacking }
+    },
     'values.groups': (arg) => withKey(arg, readGroups),
     'values.group': (arg) => withKey(arg, (line) => readGroup(line, arg.group, arg.cursor)),
     'values.edit': (arg) => edit(arg, arg.edit),

@@ -511,8 +511,9 @@ export class App {
     const { selectedId, selected } = this.connections
     // The first terminal makes the services load much code. On a busy machine, that could use up the time for connecting.
     if (selected?.status === 'connecting') return
-    if (this.loaded && !this.goingOn && selectedId !== undefined && !this.#shown.includes(selectedId))
-      void this.#select(selectedId)
+    if (!this.loaded || this.goingOn || selectedId === undefined || this.#shown.includes(selectedId)) return
+    this.#returnToViewOf(selectedId)
+    void this.#select(selectedId)
   }
 
   #dropTerminalsOfGone(): void {

@@ -84,7 +84,8 @@ export interface JobReport {
   readonly listedCount: number
   readonly unlistedCount: number
   /** The file that an export has written. */
-  readonly saved: { readonly path: string; readonly sizeBytes: number } | undefined
+  readonly saved:
+    { readonly path: string; readonly sizeBytes: number; readonly modifiedAtMs?: number | undefined } | undefined
 }
 
 /** What a job would work on. */

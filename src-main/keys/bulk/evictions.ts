@@ -16,24 +16,24 @@ interface Counts extends Partial<SourceState> {
 }
 
 export function memoryOfPrimaries(cluster: ClusterConnections): Promise<NodeMemory[]> {
-  return Promise.all(
-    cluster.primaries.map(async (node) => {
-      const [info] = await ask(cluster, node, [['INFO', 'memory']])
-      const fields = infoFields(info)
-      const [mostBytes, usedBytes, uncountedBytes = 0] = ['maxmemory', 'used_memory', 'mem_not_counted_for_evict'].map(
-        (name) => wholeIn(fields.get(name)),
-      )
-      const policy = /^[a-z-]{1,40}$/.exec(fields.get('maxmemory_policy') ?? '')?.[0]
-      if (mostBytes === undefined || usedBytes === undefined || policy === undefined) return { node, memory: undefined }
-      return {
-        node,
-        memory: {
-          freeBytes: mostBytes === 0 ? undefined : Math.max(0, mostBytes - usedBytes + uncountedBytes),
-          policy,
-        },
-      }
-    }),
+  return Promise.all(cluster.primaries.map((node) => memoryOf(cluster, node)))
+}
+
+export async function memoryOf(cluster: ClusterConnections, node: NodeLabel): Promise<NodeMemory> {
+  const [info] = await ask(cluster, node, [['INFO', 'memory']])
+  const fields = infoFields(info)
+  const [mostBytes, usedBytes, uncountedBytes = 0] = ['maxmemory', 'used_memory', 'mem_not_counted_for_evict'].map(
+    (name) => wholeIn(fields.get(name)),
   )
+  const policy = /^[a-z-]{1,40}$/.exec(fields.get('maxmemory_policy') ?? '')?.[0]
+  if (mostBytes === undefined || usedBytes === undefined || policy === undefined) return { node, memory: undefined }
+  return {
+    node,
+    memory: {
+      freeBytes: mostBytes === 0 ? undefined : Math.max(0, mostBytes - usedBytes + uncountedBytes),
+      policy,
+    },
+  }
 }
 
 /** Notices keys that the target evicts to make room for those of a job. */

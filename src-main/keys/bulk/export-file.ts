@@ -3,6 +3,7 @@ import { homedir } from 'node:os'
 import { extname, resolve } from 'node:path'
 import { asciiTrim } from '../../shared/ascii.ts'
 import { fileMessages } from '../messages/file.ts'
+import type { JobReport } from './bulk-data.ts'
 import { BulkRefusal, onDisk } from './trouble.ts'
 
 /** Values may be secrets. */
@@ -12,6 +13,8 @@ const DOWNLOAD_BYTES = 512 * 1024
 /** A new file. It gets its name only at the end, so that a crash leaves nothing that looks finished. No other file is ever written over. */
 export class ExportFile {
   sizeBytes = 0
+  /** Once it is finished. */
+  modifiedAtMs: number | undefined
   /** Where it is now. */
   path: string
   readonly #finalPath: string
@@ -53,6 +56,7 @@ export class ExportFile {
     await claim(this.#finalPath)
     await onDisk(this.#finalPath, rename(this.path, this.#finalPath))
     this.path = this.#finalPath
+    this.modifiedAtMs = (await onDisk(this.path, stat(this.path))).mtimeMs
   }
 
   /** What is on the disk. @param onRead gets the share that was read, from 0 to 1 @throws BulkRefusal */
@@ -86,13 +90,15 @@ export class ExportFile {
   }
 }
 
-/** One piece of a finished export. @throws BulkRefusal, also if the file has another size by now */
+/** One piece of a finished export. @throws BulkRefusal, also if the file has changed or gone */
 export async function readExported(
-  { path, sizeBytes }: { readonly path: string; readonly sizeBytes: number },
+  { path, sizeBytes, modifiedAtMs }: NonNullable<JobReport['saved']>,
   startByte: number,
 ): Promise<Buffer> {
   // Opening a pipe of that name would wait for ever.
-  if ((await onDisk(path, stat(path))).size !== sizeBytes) throw new BulkRefusal(fileMessages.exportChanged(path))
+  const now = await stat(path).catch(() => undefined)
+  if (now?.size !== sizeBytes || (modifiedAtMs ?? now.mtimeMs) !== now.mtimeMs)
+    throw new BulkRefusal(fileMessages.exportChanged(path))
   const handle = await onDisk(path, open(path))
   const reading = handle.read(Buffer.allocUnsafe(DOWNLOAD_BYTES), 0, DOWNLOAD_BYTES, startByte)
   const { buffer, bytesRead } = await onDisk(path, reading).finally(() => handle.close())

@@ -51,7 +51,7 @@ export async function exportKeys(
   } finally {
     reader.close()
     await file.close()
-    job.saved = { path: file.path, sizeBytes: file.sizeBytes }
+    job.saved = { path: file.path, sizeBytes: file.sizeBytes, modifiedAtMs: file.modifiedAtMs }
   }
   await readBack(job, file)
 }

@@ -21,6 +21,8 @@ export interface PlanSummary {
   readonly commandCount: number
   /** Those that may change something. */
   readonly writeCount: number
+  /** The primaries that they go to; undefined if that is not known of all. */
+  readonly writtenNodes: readonly NodeLabel[] | undefined
   /** The first ones. With any, the plan can't be run. */
   readonly problems: readonly LineProblem[]
   readonly problemCount: number
@@ -43,7 +45,7 @@ export interface RunReport {
   readonly commandCount: number
   /** Commands by their outcome. The others were not sent. */
   readonly counts: Readonly<Record<'ok' | 'error' | 'unknown', number>>
-  /** The first line of which nothing was sent. */
+  /** From this line on nothing was sent, and all before it was. Undefined if there is no such line. */
   readonly nextLine: number | undefined
   /** The first ones that went well, and the first ones that didn't. */
   readonly results: readonly CommandResult[]

@@ -4,6 +4,7 @@ import { asciiLower, asciiTrim } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { Message } from '../../shared/message.ts'
 import { splitInlineArguments } from '../../shared/quoting/inline.ts'
+import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { commandsMessages } from '../messages/commands.ts'
 import type { Command } from '../values/key-line.ts'
 import type { LineProblem } from './command-data.ts'
@@ -30,6 +31,7 @@ export class CommandPlan {
   problemCount = 0
   commandCount = 0
   writeCount = 0
+  readonly #written = new Set<NodeLabel | undefined>()
   #transaction: PlanStep | undefined
   /** In the open transaction. */
   #keylessLines: number[] = []
@@ -57,12 +59,21 @@ export class CommandPlan {
     return plan
   }
 
-  #add(line: number, { args, key, mayWrite, problem }: ReadCommand): void {
+  get writtenNodes(): NodeLabel[] | undefined {
+    if (this.#written.has(undefined)) return undefined
+    return [...new Map([...this.#written].map((node) => [node!.nodeId, node!])).values()]
+  }
+
+  #add(line: number, command: ReadCommand): void {
+    const { args, key, mayWrite, problem } = command
     if (problem !== undefined) return this.#refuse(line, problem)
     const name = asciiLower(args[0])
     if (name === 'multi' || name === 'exec') return this.#mark(line, name)
     this.commandCount++
-    if (mayWrite === true) this.writeCount++
+    if (mayWrite === true) {
+      this.writeCount++
+      this.#written.add(this.router.routeOf(command).node)
+    }
     const transaction = this.#transaction
     if (transaction === undefined) return void this.steps.push({ line, commands: [args], isTransaction: false, key })
     transaction.commands.push(args)

@@ -17,7 +17,7 @@ import type { CommandRoute } from './command-data.ts'
 
 /** Commands go over one connection for each node, so these would hold for some lines and not for others. */
 const OF_THE_CONNECTION =
-  /^([ps]?(un)?subscribe|monitor|p?sync|replconf|auth|hello|reset|quit|(un)?watch|discard|read(only|write)|asking|client (reply|tracking|caching)|script debug)( |$)/
+  /^([ps]?(un)?subscribe|monitor|p?sync|replconf|auth|hello|reset|quit|(un)?watch|discard|read(only|write)|asking|wait(aof)?|client (reply|tracking|caching)|script debug)( |$)/
 const COMMENT = /^[ \t]*(#|\/\/)/
 
 export interface ReadCommand {
@@ -97,7 +97,7 @@ export async function readCommandTable(cluster: ClusterConnections): Promise<Com
 /** @throws ValueRefusal, ConnectFailure if none answers */
 export async function askAnyPrimary(cluster: ClusterConnections, args: Command): Promise<RespValue> {
   let failure: Error = new ValueRefusal(topologyMessages.noPrimary)
-  for (const node of cluster.primaries)
+  for (const node of newestFirst(cluster))
     try {
       return await (await cluster.sharedTo(node)).send(args)
     } catch (error) {
@@ -105,4 +105,11 @@ export async function askAnyPrimary(cluster: ClusterConnections, args: Command):
       failure = error
     }
   throw failure
+}
+
+/** During an upgrade, only the newer nodes know all commands. */
+function newestFirst({ primaries, topology }: ClusterConnections): NodeLabel[] {
+  const versions = new Map(topology.nodes.map(({ nodeId, version = '' }) => [nodeId, version]))
+  const versionOf = ({ nodeId }: NodeLabel): string => versions.get(nodeId) ?? ''
+  return primaries.toSorted((one, other) => versionOf(other).localeCompare(versionOf(one), 'en', { numeric: true }))
 }

@@ -43,6 +43,8 @@ export class CommandRun {
   readonly #doubts: Message[] = []
   #leftBytes = REPLY_BYTES.all
   #sentCount = 0
+  #firstUnsentLine: number | undefined
+  #lastSentLine = 0
   #isEnding = false
   #isOver = false
 
@@ -60,17 +62,23 @@ export class CommandRun {
       state: this.#isOver ? 'ended' : 'running',
       commandCount: this.#plan.commandCount,
       counts: { ...this.#counts },
-      nextLine: this.#plan.steps[this.#sentCount]?.line,
+      nextLine: this.#hasGap ? undefined : (this.#firstUnsentLine ?? this.#plan.steps[this.#sentCount]?.line),
       results: [...this.#results],
       unlistedCount: ok + other - this.#results.length,
       doubts: [...this.#doubts],
     }
   }
 
+  /** In a pipeline, commands for other nodes have run after one that could not be sent. */
+  get #hasGap(): boolean {
+    return this.#lastSentLine > (this.#firstUnsentLine ?? Infinity)
+  }
+
   /** Never rejects. */
   async run(): Promise<void> {
     try {
       while (!this.#isEnding && this.#sentCount < this.#plan.steps.length) await this.#sendNext()
+      if (this.#hasGap) this.#doubts.push(commandsMessages.partlySent(this.#firstUnsentLine!, this.#lastSentLine))
       for (const { node } of (await this.#check?.doubts()) ?? [])
         this.#doubts.push(commandsMessages.mayBeLost(formatAddress(node)))
     } catch (error) {
@@ -153,6 +161,8 @@ export class CommandRun {
         : 0
     const outcome = fate === 'lost' ? 'unknown' : fate === 'unsent' ? fate : errorCount > 0 ? 'error' : 'ok'
     const node = at && this.#cluster.labelAt(at)
+    if (fate === 'unsent') this.#firstUnsentLine ??= line
+    else this.#lastSentLine = line
     if (fate === 'lost') this.#counts.unknown += commands.length
     if (fate === 'answered') {
       this.#counts.error += errorCount

@@ -6,7 +6,7 @@ export const commandsMessages = defineMessages('commands', {
   unknown: (name: string) => `The server has no command ${name}.`,
   badArguments: (name: string) => `${name} doesn’t take this subcommand or this number of arguments.`,
   crossSlot: 'These keys are in different slots. Give them the same hash tag, such as {user1}.',
-  needsTerminal: (name: string) => `${name} changes the connection itself, so it only works in the terminal.`,
+  needsTerminal: (name: string) => `${name} is about the connection itself, so it only works in the terminal.`,
   otherDatabase: 'Choose the database in the menu above, and run the commands for each database apart.',
   noExec: 'This MULTI has no EXEC.',
   noMulti: 'This EXEC has no MULTI.',
@@ -18,6 +18,8 @@ export const commandsMessages = defineMessages('commands', {
   tooLarge: (megabytes: number) =>
     `The editor takes up to ${megabytes} MB. Send a larger file with: slotscope cli -c < FILE`,
   noSuchPrimary: (node: string) => `${node} is no primary any more. Choose another one for commands without keys.`,
+  partlySent: (first: number, last: number) =>
+    `Of lines ${first} to ${last}, only those for the nodes that could be reached were sent, and no later line was.`,
   planGone: 'These commands were run or replaced already. Run them again.',
   stillRunning: 'Other commands of this window are still running.',
   mayBeLost: (node: string) =>

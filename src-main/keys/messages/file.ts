@@ -39,7 +39,7 @@ export const fileMessages = defineMessages('file', {
   splitByDatabase: 'make a file without this column for each database and import that there',
   hexDumps:
     'this file holds keys and DUMP payloads in hex, as some other Redis GUIs export them; import it with the tool that wrote it',
-  exportChanged: (path: string) => `${path} has changed since it was exported.`,
+  exportChanged: (path: string) => `${path} was changed or moved after its export.`,
   commandList:
     'this file is a list of commands, not a table; open it in Keys › Run commands, or run it with: npx slotscope cli -c -h HOST -p PORT < FILE',
   columnTwice: (line: number) => `two columns in line ${line} have the same meaning; remove one of them`,

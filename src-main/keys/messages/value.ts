@@ -42,6 +42,9 @@ export const valueMessages = defineMessages('value', {
     `On ${service} a key can be renamed only within its slot. Keep its hash tag, or copy it with a bulk job and delete it then.`,
   tooLargeToRename: (megabytes: number) =>
     `The new name is in another slot, and only keys of up to ${megabytes} MB are moved there. A name with the same hash tag works for any size.`,
+  wouldEvict: (node: string, free: string, policy: string) =>
+    `${node} has ${free} free, and might evict other keys for the copy (${policy}). Nothing was written. To copy it all the same, use Keys › Bulk work.`,
+  trimPastEnd: 'The stream has no entry from that ID on, so all would be deleted. To empty it, keep the newest 0.',
   copyGone: 'The copy under the new name was gone at once, as on a node that evicts keys. The key keeps its name.',
   streamStateLacking:
     'RESTORE is refused, and other commands can’t copy all of this stream’s pending entries or IDMP state. The key keeps its name.',

@@ -76,6 +76,7 @@ export async function readHotKeys(cluster: ClusterConnections): Promise<TrackedK
   const keys = results.flatMap(({ node, result }) => keysOf(node, result))
   return {
     state: numbers('tracking-active').includes(1) ? 'running' : 'ended',
+    canStart: numbers('tracking-active').filter((flag) => flag === 1).length < answers.length,
     startedAtMs: results.length === 0 ? undefined : least(numbers('collection-start-time-unix-ms')),
     keys: keys
       .sort((one, other) => (other.cpuUs ?? 0) - (one.cpuUs ?? 0) || (other.netBytes ?? 0) - (one.netBytes ?? 0))

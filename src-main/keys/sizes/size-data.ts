@@ -126,6 +126,8 @@ export interface TrackedKey {
 
 export interface TrackedKeys {
   readonly state: 'running' | 'ended'
+  /** Whether a primary is not counting. */
+  readonly canStart: boolean
   /** By the servers' clocks; undefined if none has counted yet. */
   readonly startedAtMs: number | undefined
   readonly keys: readonly TrackedKey[]

@@ -3,7 +3,7 @@ import { inQuotes } from '../../shared/quoting/exact-text.ts'
 import { fillCommands } from '../bulk/fill-commands.ts'
 import { KeyReader } from '../bulk/key-reader.ts'
 import type { TimedCommand } from '../bulk/node-clocks.ts'
-import type { Piece } from '../bulk/piece.ts'
+import type { Piece, Value } from '../bulk/piece.ts'
 import { RetryingSender } from '../bulk/retrying-sender.ts'
 import { valueMessages } from '../messages/value.ts'
 import { type KeyLine, ValueRefusal } from './key-line.ts'
@@ -12,18 +12,23 @@ const MAX_MB = 4
 const PLAIN_WORD = /^[!#-&(-~]+$/
 
 /** The commands that make this key anew, one a line, as redis-cli reads them. @throws ValueRefusal */
-export async function asCommands({ cluster, key }: KeyLine): Promise<string> {
+export async function asCommands({ cluster, key }: KeyLine): Promise<{ text: string; isLacking: boolean }> {
   let lines: string[] = []
+  let isLacking = false
   const take = async (pieces: Iterable<Piece> | AsyncIterable<Piece>): Promise<void> => {
     // A value that changes meanwhile comes again.
     lines = []
     let length = 0
-    for await (const piece of pieces)
+    const ids = new Set<string>()
+    for await (const piece of pieces) {
+      if (piece.value.form === 'stream') for (const [id] of piece.value.entries) ids.add(id)
+      isLacking = losesState(piece.value, ids)
       for (const command of commandsOf(piece)) {
         lines.push(command.map(wordOf).join(' '))
         length += lines.at(-1)!.length
         if (length > MAX_MB * 2 ** 20) throw new ValueRefusal(valueMessages.tooLargeForCommands(MAX_MB))
       }
+    }
   }
   const reader = new KeyReader(new RetryingSender(cluster, 'fast', () => false))
   let refusal = valueMessages.keyGone
@@ -38,7 +43,14 @@ export async function asCommands({ cluster, key }: KeyLine): Promise<string> {
     })
     .finally(() => reader.close())
   if (lines.length === 0) throw new ValueRefusal(refusal)
-  return `${lines.join('\n')}\n`
+  return { text: `${lines.join('\n')}\n`, isLacking }
+}
+
+/** No command makes a pending entry whose message was deleted, or an IDMP id. @param ids of the stream's entries */
+function losesState(value: Value, ids: ReadonlySet<string>): boolean {
+  if (value.form !== 'stream' || value.state === undefined) return false
+  const { idmpIdCount = 0, groups } = value.state
+  return idmpIdCount > 0 || groups.some(({ pending }) => pending.some(([id]) => !ids.has(id)))
 }
 
 function commandsOf({ key, value, part, hasMore, expiresAtMs }: Piece): TimedCommand[] {

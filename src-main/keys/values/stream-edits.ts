@@ -1,8 +1,10 @@
 import { replyItems, type RespValue } from '../../resp/reply-value.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
+import { valueMessages } from '../messages/value.ts'
 import { doneIfCounted, hasType, replyIs, writeChecked, writeOnce } from './checked-write.ts'
-import { accepted, type KeyLine, numberOf } from './key-line.ts'
+import { listOf, readClipped } from './clipped-read.ts'
+import { accepted, type KeyLine, numberOf, ValueRefusal } from './key-line.ts'
 import type { EditOutcome, StreamEdit } from './value-data.ts'
 
 /** @throws ValueRefusal, ConnectFailure: nothing was changed then */
@@ -47,6 +49,8 @@ async function trim(
   { by, threshold, seenLength }: Extract<StreamEdit, { kind: 'trim' }>,
 ): Promise<EditOutcome> {
   const { key } = line
+  if (by === 'MINID' && listOf(await readClipped(line, ['XRANGE', key, threshold, '+', 'COUNT', '1'])).length === 0)
+    throw new ValueRefusal(valueMessages.trimPastEnd)
   const isCounted = by === 'MAXLEN' && seenLength !== undefined && /^\d+$/.test(threshold)
   const leastKept = isCounted
     ? numberOf(await line.read(['XLEN', key]))! - Math.max(0, seenLength - Number(threshold))

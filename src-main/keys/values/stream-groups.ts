@@ -43,7 +43,8 @@ export async function readGroup(line: KeyLine, name: string, cursor = '-'): Prom
     return {
       id: nameOf(id),
       consumer: nameOf(consumer),
-      idleMs: numberOf(idle) ?? 0,
+      // An entry that XNACK has released has -1.
+      idleMs: Math.max(0, numberOf(idle) ?? 0),
       deliveryCount: numberOf(deliveries) ?? 0,
     }
   })

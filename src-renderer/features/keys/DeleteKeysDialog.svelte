@@ -12,6 +12,7 @@
   const app = getApp()
   const KEYS_AT_ONCE = 10
   const MAX_SHOWN_CHARS = 200
+  const MAX_PROBLEMS = 4
   /** After a failure, those that are still to be deleted. */
   let left = $state.raw(untrack(() => props.names))
   const total = untrack(() => props.names.length)
@@ -22,7 +23,7 @@
   const { keys: text, values: words } = $derived(app.messages)
 
   async function deleteAll(): Promise<EditResult> {
-    const [{ results }, { deletedAlready, notFound, notFoundHint }] = [props, text]
+    const [{ results }, { deletedAlready, notFound, notFoundHint, problemOfSome }] = [props, text]
     let goneCount = 0
     const outcomes = await mapConcurrently(left, KEYS_AT_ONCE, async (key) => {
       if (isClosed) return { key, result: undefined }
@@ -41,8 +42,12 @@
     if (isClosed && !isOne) app.notices.tell(deletedAlready(total - failed.length - goneCount), '', 'warn')
     if (goneCount > 0) app.notices.tell(notFound(goneCount), notFoundHint, 'warn')
     const problems = failed.flatMap(({ result }) => result ?? [])
+    if (isOne || problems.length === 0) return problems[0] ?? { outcome: 'done' }
+    const kinds = [...Map.groupBy(problems, (result) => app.values.problemOf(result)!)]
     // That a key may be gone matters more than that another one was refused.
-    return problems.find(({ outcome }) => outcome !== 'refused') ?? problems[0] ?? { outcome: 'done' }
+    kinds.sort(([, [one]], [, [other]]) => Number(one!.outcome === 'refused') - Number(other!.outcome === 'refused'))
+    const told = kinds.slice(0, MAX_PROBLEMS).map(([problem, { length }]) => problemOfSome(length, problem))
+    return { outcome: 'refused', message: told.join(' ') }
   }
 </script>
 
@@ -52,6 +57,7 @@
   lead={isOne ? words.deleteLead : text.deleteLead}
   action={words.delete}
   isGrave
+  isStoppable={!isOne}
   isReady={isNamed}
   run={deleteAll}
   onclose={() => (props.results.toDelete = undefined)}

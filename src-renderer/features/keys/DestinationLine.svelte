@@ -4,13 +4,19 @@
   import { getLanguage } from '../../i18n/language.svelte.ts'
   import type { Latest } from './values/open-key.svelte.ts'
 
-  const { destination, verb }: { destination: Latest<Destination>; verb: 'writes' | 'reads' } = $props()
+  interface Props {
+    destination: Latest<Destination>
+    verb: 'writes' | 'reads'
+    /** In place of all its servers. */
+    only?: Destination['servers'] | undefined
+  }
+  const { destination, verb, only }: Props = $props()
   const MAX_NAMED = 3
   const i18n = getLanguage()
   const text = $derived(i18n.messages.keys.destination)
   const { value, failure } = $derived(destination)
 
-  function serversOf({ servers }: Destination): string {
+  function serversOf(servers: Destination['servers']): string {
     const named = servers
       .slice(0, MAX_NAMED)
       .map((node) => (node.role === 'replica' ? text.replica(displayAddress(node)) : displayAddress(node)))
@@ -26,7 +32,7 @@
   {:else if value !== undefined}
     <p>
       {text[verb]}
-      <strong>{serversOf(value)}</strong>
+      <strong>{serversOf(only ?? value.servers)}</strong>
       {#if value.group !== undefined}· {text.group} <strong><bdi>{value.group}</bdi></strong>{/if}
       · <strong>{text.database(value.db)}</strong>
     </p>

@@ -31,6 +31,12 @@
     view && (view.state === 'ended' && isPartial ? text.atLeast : text.counts[view.state])(formatCount(view.keyCount)),
   )
 
+  async function selectAllOrNone(box: HTMLInputElement) {
+    if (results.selected.size > 0) results.selected.clear()
+    else await results.selectAll()
+    box.checked = results.selected.size > 0
+  }
+
   $effect(() => {
     const { separator } = keys
     untrack(() => void results.arrange(separator))
@@ -68,9 +74,8 @@
     aria-label={text.selectAll}
     title={text.selectAll}
     disabled={!view?.keyCount}
-    bind:checked={
-      () => results.selected.size > 0, (isChecked) => (isChecked ? void results.selectAll() : results.selected.clear())
-    }
+    checked={results.selected.size > 0}
+    onchange={({ currentTarget }) => selectAllOrNone(currentTarget)}
     indeterminate={results.selected.size > 0 && results.selected.size < (view?.keyCount ?? 0)}
   />
   <strong class="truncate" data-testid="keys-count" data-state={view?.state}>{count ?? ''}</strong>

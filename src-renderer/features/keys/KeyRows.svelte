@@ -125,7 +125,8 @@
     if (actOn(event)) return event.preventDefault()
     if (event.key in steps) {
       anchor ??= results.rowAt(active)
-      moveTo(active + steps[event.key]!)
+      // The row after a deleted one has taken its place.
+      moveTo(cursorIndex === undefined && event.key === 'ArrowDown' ? active : active + steps[event.key]!)
       if (event.shiftKey) selectUpTo(active)
       else anchor = cursor.row
     } else if (

@@ -70,7 +70,7 @@ export function rowEntries(
   ]
 }
 
-/** On a key of the selection, deleting takes all of it. */
+/** A selection of several keys can only be deleted. */
 function editEntries(
   { keys, messages, values }: App,
   { readOnly }: ConnectionInfo,
@@ -80,7 +80,7 @@ function editEntries(
   const text = messages.keys
   const whyNot = readOnly ? text.readOnly : undefined
   const names = results.selected.has(name) ? [...results.selected] : [name]
-  return [
+  const entries: MenuEntry[] = [
     {
       id: 'keys-copy-commands',
       label: text.row.asCommands,
@@ -105,4 +105,5 @@ function editEntries(
       run: () => (results.toDelete = names),
     },
   ]
+  return names.length === 1 ? entries : entries.slice(-1)
 }

@@ -67,7 +67,8 @@
   const TYPING_MS = 400
   let result = $state.raw<Result<A>>()
   let isAsking = $state(false)
-  let filter = $state('')
+  let typed = $state('')
+  const filter = $derived(typed.trim())
   let askedFilter = $state('')
   let wantedAddress = $state('')
   let order = $derived<Order | undefined>(sortedBy === undefined ? undefined : { columnId: sortedBy, isFalling: true })
@@ -121,7 +122,7 @@
       placeholder={text.filter}
       aria-label={text.filter}
       data-testid="figures-filter"
-      bind:value={filter}
+      bind:value={typed}
     />
     <select
       class="input"

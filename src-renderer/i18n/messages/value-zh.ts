@@ -37,6 +37,9 @@ export const valueZh: Translations['value'] = {
     `在 ${service} 上，键只能在其槽位内重命名。请保留哈希标签，或先用批量任务复制再删除。`,
   tooLargeToRename: (megabytes) =>
     `新键名属于另一个槽，只有不超过 ${megabytes} MB 的键才能移过去。如果新键名的哈希标签相同，则不限大小。`,
+  wouldEvict: (node, free, policy) =>
+    `${node} 只剩 ${free} 空闲内存，可能会为副本淘汰其他键（${policy}）。没有写入任何内容。如果仍要复制，请使用“键 › 批量操作”。`,
+  trimPastEnd: '这个流从该 ID 起没有条目，所有条目都会被删除。要清空它，请保留最新的 0 条。',
   copyGone: '新键名下的副本随即消失了，例如节点正在淘汰键。原键名保持不变。',
   streamStateLacking: 'RESTORE 被拒绝，而其他命令无法完整复制这个流的待确认条目或 IDMP 状态。原键名保持不变。',
 }

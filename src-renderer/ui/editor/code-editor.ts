@@ -68,8 +68,9 @@ export class CodeEditor {
     this.focus()
   }
 
-  redraw(): void {
-    this.#view.dispatch()
+  /** What extensions show beside the text is out of date. */
+  refresh(): void {
+    this.#view.dispatch({ userEvent: 'refresh' })
   }
 
   focus(): void {

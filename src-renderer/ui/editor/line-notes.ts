@@ -19,9 +19,7 @@ export interface LineNote {
   readonly isBad: boolean
 }
 
-/** Its words are chosen when it is drawn, in the language of that moment. */
-type Answer = () => LineNote | undefined
-type Ask = (lines: readonly string[]) => Promise<readonly Answer[]>
+type Ask = (lines: readonly string[]) => Promise<readonly (LineNote | undefined)[]>
 
 class Note extends WidgetType {
   readonly #note: LineNote
@@ -49,7 +47,7 @@ class Notes {
   decorations: DecorationSet = Decoration.none
   readonly #view: EditorView
   readonly #ask: Ask
-  #notes = new Map<string, Answer | undefined>()
+  #notes = new Map<string, LineNote | undefined>()
   #timer: ReturnType<typeof setTimeout> | undefined
   #turn = 0
 
@@ -59,10 +57,12 @@ class Notes {
     this.#askIn(0)
   }
 
-  update({ docChanged, viewportChanged }: ViewUpdate): void {
-    if (docChanged || viewportChanged) this.#askIn(ASK_AFTER_MS)
+  update({ docChanged, viewportChanged, transactions }: ViewUpdate): void {
+    const isOutdated = transactions.some((each) => each.isUserEvent('refresh'))
+    if (isOutdated) this.#notes.clear()
+    if (docChanged || viewportChanged || isOutdated) this.#askIn(ASK_AFTER_MS)
     const marks = this.#linesInSight.flatMap(({ text, to }) => {
-      const note = this.#notes.get(text)?.()
+      const note = this.#notes.get(text)
       return note === undefined ? [] : [Decoration.widget({ widget: new Note(note), side: 1 }).range(to)]
     })
     this.decorations = Decoration.set(marks)

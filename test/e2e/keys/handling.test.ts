@@ -207,6 +207,24 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
       await page.getByTestId('member-detail').waitFor()
     })
 
+    it('what is typed in a row outlasts another key, and a save that fails meanwhile is reported', async () => {
+      await open('job')
+      await press('row-edit')
+      await page.getByTestId('row-draft').fill('mine')
+      await open('jobs')
+      await open('job')
+      expect(await page.getByTestId('row-draft').inputValue()).toBe('mine')
+      await shop.client.hset('job', 'state', 'theirs')
+      await Promise.all([0, 1, 2].map((index) => at(index, 'client', 'pause', 60_000, 'write')))
+      await press('row-draft')
+      await click('keys-page-commands')
+      await Promise.all([0, 1, 2].map((index) => at(index, 'client', 'unpause')))
+      await page.getByText('Check your edit of job').waitFor()
+      await open('job')
+      expect(await page.getByTestId('row-draft').inputValue()).toBe('mine')
+      await press('row-draft', 'Escape')
+    })
+
     it('Delete takes only keys that are listed, and says which it has not found', async () => {
       await Promise.all(['old:1', 'old:2', 'old:3'].map((key) => shop.client.set(key, 1, 'EX', 900)))
       await open('job')

@@ -1,5 +1,6 @@
 import type { Cluster } from 'ioredis'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { english } from '../../../src-main/shared/message.ts'
 import { isKindMissing, KIND_NAMES } from '../../tools/support/server-kinds.ts'
 import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
@@ -120,6 +121,46 @@ for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2',
         expect([after.counts.error, await client.mget('{t}a', '{t}b')]).toEqual([2, ['1', '1']])
       })
 
+      it('names the nodes that are written to, and refuses WAIT, which would ask another node', async () => {
+        const { writtenNodes } = await check('GET b\nSET a 1\nINCR a')
+        expect(writtenNodes.map(({ port }) => port)).toEqual([cluster.nodes[2].port])
+        expect((await check('SET a 1\nWAIT 1 10')).problems.map(({ line }) => line)).toEqual([2])
+      })
+
+      it('names no line to go on from that would skip or repeat a command', async () => {
+        const own = await asUser()
+        const goOn = async (text: string, goesOn: boolean) => {
+          await cluster.nodes[2].call('acl', 'setuser', 'some', 'on')
+          const { planId } = await check(text, own)
+          await cluster.nodes[2].call('acl', 'setuser', 'some', 'off')
+          await lab.page.value('commands.run', { planId, goesOn })
+          return ended(planId)
+        }
+        expect(await goOn('SET b 1\nSET a 1\nSET c 1', false)).toMatchObject({ nextLine: 2, doubts: [] })
+        const { nextLine, doubts } = await goOn('SET b 1\nSET a 1\nSET c 1', true)
+        expect([nextLine, english(doubts[0])]).toEqual([undefined, expect.stringContaining('lines 2 to 3')])
+      })
+
+      it('makes no duplicate for which a node would evict other keys', async () => {
+        const node = cluster.nodes[2]
+        await client.set('a', 'x'.repeat(2_000_000))
+        const usedBytes = Number(/used_memory:(\d+)/.exec(await node.text('info', 'memory'))![1])
+        onTestFinished(() => node.call('config', 'set', 'maxmemory', 0).then(() => undefined))
+        await node.call('config', 'set', 'maxmemory-policy', 'allkeys-lru')
+        await node.call('config', 'set', 'maxmemory', usedBytes + 500_000)
+        const edit = { kind: 'duplicate', to: '{a}2' }
+        expect((await lab.page.call('values.edit', { connectionId, key: 'a', edit })).message).toContain('might evict')
+        expect(await node.call('keys', '*')).toEqual(['a'])
+      })
+
+      it('says that the commands of a stream lack a pending entry whose message is deleted', async () => {
+        await client.xadd('s', '1-1', 'f', 1)
+        await client.xgroup('CREATE', 's', 'g', 0)
+        await client.xreadgroup('GROUP', 'g', 'c', 'STREAMS', 's', '>')
+        const isLacking = async () => (await lab.page.value('values.asCommands', { connectionId, key: 's' })).isLacking
+        expect([await isLacking(), await client.xdel('s', '1-1'), await isLacking()]).toEqual([false, 1, true])
+      })
+
       it('refuses a command without a key in a transaction that goes to the node of its keys', async () => {
         const { problems } = await check('MULTI\nFLUSHDB\nSET a 1\nPUBLISH c 1\nEXEC\nMULTI\nDBSIZE\nEXEC')
         expect(problems.map(({ line }) => line)).toEqual([2])
@@ -220,6 +261,28 @@ for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2',
       })
     },
   )
+
+it.skipIf(isKindMissing('redis-8.8', 'a released entry'))(
+  'claims an entry that XNACK has released',
+  async () => {
+    const cluster = await TribCluster.start('redis-8.8', { primaries: 3 })
+    onTestFinished(() => cluster.stop())
+    const node = cluster.nodes[2]
+    const { connectionId } = await lab.page.value('connection.open', { host: '127.0.0.1', port: node.port })
+    for (const line of [
+      'XADD a 1-1 f 1',
+      'XGROUP CREATE a g 0',
+      'XREADGROUP GROUP g c STREAMS a >',
+      'XNACK a g FAIL IDS 1 1-1',
+    ])
+      await node.call(...line.split(' '))
+    const [{ id, idleMs }] = (await lab.page.value('values.group', { connectionId, key: 'a', group: 'g' })).pending
+    const edit = { kind: 'claim', group: 'g', id, seenIdleMs: idleMs, consumer: 'next' }
+    expect(await lab.page.value('values.edit', { connectionId, key: 'a', edit })).toBe('done')
+    expect((await node.call('xpending', 'a', 'g', '-', '+', 1))[0][1]).toBe('next')
+  },
+  60_000,
+)
 
 it('reads files as people save them, and names an unknown encoding', async () => {
   const read = async (bytes: Buffer) =>

@@ -114,7 +114,7 @@ describe.skipIf(isKindMissing('redis-8.8', 'newer types'))('on Redis 8.8', { tim
       ],
       gaps: [],
     })
-    expect(await ask('sizes.hotKeys')).toEqual({ state: 'ended', keys: [], gaps: [] })
+    expect(await ask('sizes.hotKeys')).toEqual({ state: 'ended', canStart: true, keys: [], gaps: [] })
     expect([await ask('sizes.trackHotKeys'), await ask('sizes.trackHotKeys')]).toEqual([[], []])
     await Promise.all(Array.from({ length: 500 }, () => node.call('get', 'b')))
     expect(await ask('sizes.hotKeys')).toMatchObject({
@@ -193,6 +193,7 @@ for (const kind of ['redis-6.2', 'valkey-9'] as const)
         expect(await edit({ kind: 'destroyGroup', seenPendingCount: 1 })).toBe('changed')
         await edit({ kind: 'moveGroup', id: '4' })
         expect((await ask('values.groups', 's')).groups).toMatchObject([{ lastDeliveredId: '4-0', consumerCount: 2 }])
+        await expect(edit({ kind: 'trim', by: 'MINID', threshold: '30' })).rejects.toThrow('all would be deleted')
         await edit({ kind: 'trim', by: 'MINID', threshold: '3' })
         expect(await node.call('xlen', 's')).toBe(3)
         await edit({ kind: 'trim', by: 'MAXLEN', threshold: '1', seenLength: 2 })

@@ -22,6 +22,7 @@
       text.answered(formatCount(counts.ok), formatCount(commandCount)),
       counts.error > 0 && text.failed(formatCount(counts.error)),
       counts.unknown > 0 && text.unknown(formatCount(counts.unknown)),
+      counts.unknown > 0 && draft.mode === 'lua' && text.mayStillRun,
       state === 'ended' && sentCount < commandCount && text.notSent(formatCount(commandCount - sentCount)),
       state === 'ended' && nextLine !== undefined && text.stoppedBefore(nextLine),
       ...report.doubts.map((doubt) => i18n.messages.render(doubt)),

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte'
+  import { tick, untrack } from 'svelte'
   import type { CommandRoute, PlanSummary } from '../../../../src-main/contract/commands.ts'
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
   import { displayAddress, formatAddress } from '../../../../src-main/shared/address.ts'
@@ -45,7 +45,7 @@
     let isOver = false
     void import('./command-languages.ts').then((parts) => {
       if (isOver) return
-      const notes = parts.lineNotes(async (lines) => (await draft.routes(lines)).map((route) => () => noteOf(route)))
+      const notes = parts.lineNotes(async (lines) => (await draft.routes(lines)).map(noteOf))
       code = new parts.CodeEditor(host, {
         text: draft.texts[mode] ?? parts.appended(undefined, ''),
         extension: [
@@ -79,6 +79,12 @@
     else await draft.run(plan)
   }
 
+  /** The browser gives the focus back to a button, but not into the editor's shadow root. */
+  function closeConfirmation() {
+    toConfirm = undefined
+    void tick().then(() => document.activeElement === document.body && editor?.code.focus())
+  }
+
   $effect(() => {
     const file = draft.waitingFile
     if (file === undefined) return
@@ -91,8 +97,8 @@
 
   $effect(() => {
     const code = editor?.code
-    void app.messages
-    untrack(() => code?.redraw())
+    void [app.messages, draft.home]
+    untrack(() => code?.refresh())
   })
 
   $effect(() => {
@@ -183,10 +189,10 @@
     grave
     {connection}
     testId="commands-confirm"
-    onclose={() => (toConfirm = undefined)}
+    onclose={closeConfirmation}
     onconfirm={() => void draft.run(draft.plan!)}
   >
-    <DestinationLine {destination} verb="writes" />
+    <DestinationLine {destination} verb="writes" only={plan.writtenNodes} />
   </ConfirmDialog>
 {/if}
 

@@ -46,11 +46,11 @@
       type="button"
       class="button"
       data-testid="sizes-track"
-      disabled={isReadOnly || tracked.state === 'running'}
+      disabled={isReadOnly || !tracked.canStart}
       title={isReadOnly ? app.messages.errors.READ_ONLY : undefined}
       onclick={track}
     >
-      {tracked.state === 'running' ? text.tracking : text.track}
+      {tracked.canStart ? text.track : text.tracking}
     </button>
   {/snippet}
   {#snippet notes()}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte'
+  import { onDestroy, untrack } from 'svelte'
   import type { OpenedValue } from '../../../../src-main/contract/values.ts'
   import { MAX_EDITED_BYTES } from '../../../../src-main/shared/value-limits.ts'
   import CopyButton from '../../../ui/CopyButton.svelte'
@@ -39,16 +39,20 @@
   const isRivalCapped = $derived(rival !== undefined && rival.partCount > 1 && !rival.canBeEdited)
   const canSave = $derived(!isBusy && !isReadOnly && current !== null && !isRivalCapped)
 
+  let isShown = true
+  onDestroy(() => (isShown = false))
+
   async function save() {
     if (draft === undefined || !canSave) return
     if (isUnchanged(draft) && rival === undefined) return void (open.draft = undefined)
     isBusy = true
     const [key, saved] = [open, onsaved]
-    result = await key.save(draft, rival?.version ?? draft.version, () => {
+    const answer = await key.save(draft, rival?.version ?? draft.version, () => {
       key.draft = undefined
       saved?.()
     })
-    isBusy = false
+    ;[result, isBusy] = [answer, false]
+    if (!isShown) values.tellOfFailure(key.address, answer)
   }
 
   /** The second half of a double click would replace a rival that the user hasn't seen yet. */

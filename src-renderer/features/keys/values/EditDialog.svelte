@@ -15,11 +15,24 @@
     action: string
     isGrave?: boolean
     isReady?: boolean
+    /** Whether closing the dialog ends work that is under way. */
+    isStoppable?: boolean
     run: () => Promise<EditResult>
     onclose: () => void
     children: Snippet
   }
-  const { title, lead, key, action, isGrave = false, isReady = true, run, onclose, children }: Props = $props()
+  const {
+    title,
+    lead,
+    key,
+    action,
+    isGrave = false,
+    isReady = true,
+    isStoppable = false,
+    run,
+    onclose,
+    children,
+  }: Props = $props()
   const values = getValues()
   const notices = getNotices()
   const i18n = getLanguage()
@@ -28,26 +41,36 @@
   const problem = $derived(values.problemOf(result))
   let form = $state<HTMLFormElement>()
 
+  let isLeftRunning = false
+
+  function dismiss() {
+    isLeftRunning = isBusy && !isStoppable
+    onclose()
+  }
+
   async function submit(event: SubmitEvent) {
     event.preventDefault()
     isBusy = true
-    const answer = await run()
+    const [ownTitle, answer] = [title, await run()]
     isBusy = false
     result = answer
-    if (answer.outcome === 'done') onclose()
+    if (answer.outcome === 'done' && isLeftRunning) notices.tell(ownTitle, i18n.messages.values.lateSuccess, 'warn')
+    else if (answer.outcome === 'done') onclose()
     // The dialog goes when its key does, and the user may have closed it.
     else if (!form?.isConnected) notices.fail({ code: 'REFUSED', message: values.problemOf(answer)! })
   }
 </script>
 
 <!-- It stays open, with what was typed, until the edit is done. -->
-<Dialog {title} {lead} {onclose} testId="value-dialog">
+<Dialog {title} {lead} onclose={dismiss} testId="value-dialog">
   <form class="form-stack" onsubmit={submit} bind:this={form}>
     {@render children()}
     <WritesTo {key} />
     {#if problem}<p class="problem wrap-anywhere" role="alert" data-testid="value-dialog-problem">{problem}</p>{/if}
     <footer class="button-row">
-      <button type="button" class="button" onclick={onclose}>{i18n.messages.app.cancel}</button>
+      <button type="button" class="button" onclick={dismiss}>
+        {i18n.messages.app[isBusy && !isStoppable ? 'close' : 'cancel']}
+      </button>
       <button
         type="submit"
         class="button primary"

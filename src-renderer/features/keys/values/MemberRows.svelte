@@ -8,9 +8,9 @@
   import { formatTimeLeft, labelOf, timeOfEntry } from './member-form.ts'
   import type { OpenKey } from './open-key.svelte.ts'
   import RemoveMemberDialog from './RemoveMemberDialog.svelte'
-  import { mustBeOpened, RowEdit, type SeenRow } from './row-edit.svelte.ts'
+  import { mustBeOpened, RowEdit } from './row-edit.svelte.ts'
   import RowTool from './RowTool.svelte'
-  import { getValues } from './values.svelte.ts'
+  import { getValues, type SeenRow } from './values.svelte.ts'
 
   interface Props {
     open: OpenKey
@@ -31,7 +31,7 @@
   const hasTools = $derived(type !== 'array' && type !== 'vectorset')
   let toRemove = $state.raw<SeenRow>()
   let opener: Element | null = null
-  onDestroy(() => edit.end())
+  onDestroy(() => edit.leave())
 
   async function begin(row: MemberRow) {
     if (mustBeOpened(row)) return onopen(row.place!)

@@ -25,7 +25,15 @@
   }
 </script>
 
-<EditDialog title={words[kind]} {lead} action={words[kind]} isReady={name !== open.address.key} {run} {onclose}>
+<EditDialog
+  {...kind === 'duplicate' && { key: name }}
+  title={words[kind]}
+  {lead}
+  action={words[kind]}
+  isReady={name !== open.address.key}
+  {run}
+  {onclose}
+>
   <!-- svelte-ignore a11y_autofocus -->
   <label class="field">
     <span>{words.newName}</span><input

@@ -3,7 +3,8 @@
   export type StreamAction =
     | { readonly kind: 'trim' }
     | { readonly kind: 'createGroup' }
-    | { readonly kind: 'moveGroup' | 'acknowledge'; readonly group: string; readonly id: string }
+    | { readonly kind: 'acknowledge'; readonly group: string; readonly id: string }
+    | { readonly kind: 'moveGroup'; readonly group: string }
     | { readonly kind: 'destroyGroup'; readonly group: string }
     | { readonly kind: 'removeConsumer'; readonly group: string; readonly consumer: string }
     | { readonly kind: 'claim'; readonly group: string; readonly id: string; readonly seenIdleMs: number }
@@ -28,7 +29,7 @@
   const words = $derived(i18n.messages.values)
   const { title, lead, action: label } = $derived(words.streams[action.kind])
   let name = $state('')
-  let id = $state(untrack(() => (action.kind === 'moveGroup' ? action.id : '$')))
+  let id = $state(untrack(() => (action.kind === 'moveGroup' ? '' : '$')))
   let by = $state<'MAXLEN' | 'MINID'>('MAXLEN')
   let threshold = $state('')
   // What would be lost is counted anew, since the stream may have been opened long ago.

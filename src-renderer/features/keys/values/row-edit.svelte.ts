@@ -1,14 +1,8 @@
 import type { Edit, MemberRow, OpenedValue, TypedValue } from '../../../../src-main/contract/values.ts'
-import type { MemberPlace } from './member-form.ts'
 import type { OpenKey } from './open-key.svelte.ts'
-import type { Values } from './values.svelte.ts'
+import type { RowDraft, SeenRow, Values } from './values.svelte.ts'
 
 const MAX_ROW_CHARS = 1000
-
-export interface SeenRow {
-  readonly place: Exclude<MemberPlace, { type: 'array' | 'vectorset' }>
-  readonly seen: OpenedValue
-}
 
 /** A row knows too little of a long value to tell whether it has changed, so that one has to be opened. */
 export function mustBeOpened({ place, version }: MemberRow): boolean {
@@ -17,16 +11,28 @@ export function mustBeOpened({ place, version }: MemberRow): boolean {
 
 /** The member that is being changed in its row. Of a sorted set, that is the score. */
 export class RowEdit {
-  current = $state.raw<SeenRow>()
-  text = $state('')
   problem = $state<string>()
   isBusy = $state(false)
   readonly #values: Values
   readonly #open: OpenKey
+  #isShown = true
 
   constructor(values: Values, open: OpenKey) {
     this.#values = values
     this.#open = open
+    open.isRowEdited = this.current !== undefined
+  }
+
+  get current(): RowDraft | undefined {
+    return this.#values.rowDraftOf(this.#open.address)
+  }
+
+  get text(): string {
+    return this.current?.text ?? ''
+  }
+
+  set text(text: string) {
+    this.#values.setRowDraft(this.#open.address, this.current && { ...this.current, text })
   }
 
   isOf({ place }: MemberRow): boolean {
@@ -46,26 +52,40 @@ export class RowEdit {
 
   /** @returns false for a value that doesn't fit into one line */
   begin(row: SeenRow): boolean {
-    const text = row.seen.score ?? row.seen.editable?.text
+    const text = textOf(row.seen)
     if (text === undefined || text.length > MAX_ROW_CHARS || text.includes('\n')) return false
-    ;[this.current, this.text, this.problem, this.#open.isRowEdited] = [row, text, undefined, true]
+    this.#values.setRowDraft(this.#open.address, { ...row, text })
+    ;[this.problem, this.#open.isRowEdited] = [undefined, true]
     return true
   }
 
   end(): void {
-    ;[this.current, this.problem, this.#open.isRowEdited] = [undefined, undefined, false]
+    this.#values.setRowDraft(this.#open.address, undefined)
+    ;[this.problem, this.#open.isRowEdited] = [undefined, false]
+  }
+
+  /** The rows leave the screen. What was typed waits for their return. */
+  leave(): void {
+    ;[this.#isShown, this.#open.isRowEdited] = [false, false]
+    if (this.current !== undefined && this.text === textOf(this.current.seen)) this.end()
   }
 
   async save(): Promise<void> {
     if (this.current === undefined || this.isBusy) return
-    const { place, seen } = this.current
-    if (this.text === (seen.score ?? seen.editable?.text)) return this.end()
+    const { place, seen, text } = this.current
+    if (this.text === textOf(seen)) return this.end()
     const edit: Edit =
       place.type === 'zset'
         ? { kind: 'score', name: place.name, seenScore: seen.score!, score: this.text.trim() }
         : { kind: 'change', place, version: seen.version, value: { ...(seen.editable as TypedValue), text: this.text } }
     this.isBusy = true
-    this.problem = this.#values.problemOf(await this.#open.edit(edit, () => this.end()))
+    const result = await this.#open.edit(edit, () => this.text === text && this.end())
+    this.problem = this.#values.problemOf(result)
+    if (!this.#isShown) this.#values.tellOfFailure(this.#open.address, result)
     this.isBusy = false
   }
+}
+
+function textOf({ score, editable }: OpenedValue): string | undefined {
+  return score ?? editable?.text
 }

@@ -1,12 +1,13 @@
 import { SvelteMap } from 'svelte/reactivity'
 import { createContext } from 'svelte'
 import type { Result } from '../../../../src-main/contract/errors.ts'
-import type { Edit, EditOutcome, Place, TypedForm } from '../../../../src-main/contract/values.ts'
+import type { Edit, EditOutcome, OpenedValue, Place, TypedForm } from '../../../../src-main/contract/values.ts'
 import type { Message } from '../../../../src-main/shared/message.ts'
 import { type KeyspaceAddress, keyspaceId } from '../../connect/connections.svelte.ts'
 import type { FeatureContext } from '../../../app/feature-context.ts'
 import type { Text } from '../../../ui/editor/code-editor.ts'
 import { receiveText, sendText } from './editor-transfer.ts'
+import type { MemberPlace } from './member-form.ts'
 import { ValueDownload } from './value-download.svelte.ts'
 
 export interface KeyAddress extends KeyspaceAddress {
@@ -24,6 +25,16 @@ export interface Draft {
   readonly text: Text
 }
 
+export interface SeenRow {
+  readonly place: Exclude<MemberPlace, { type: 'array' | 'vectorset' }>
+  readonly seen: OpenedValue
+}
+
+/** What is typed in a member's row, and not saved yet. */
+export interface RowDraft extends SeenRow {
+  readonly text: string
+}
+
 export type EditResult = { readonly outcome: EditOutcome } | { readonly outcome: 'refused'; readonly message: Message }
 
 /** What outlasts the panel of one key: drafts, and a file that is being saved. */
@@ -31,6 +42,7 @@ export class Values {
   readonly around: FeatureContext
   readonly download: ValueDownload
   readonly #drafts = new SvelteMap<string, Draft>()
+  readonly #rowDrafts = new SvelteMap<string, RowDraft>()
 
   constructor(around: FeatureContext) {
     this.around = around
@@ -44,6 +56,15 @@ export class Values {
   setDraft(address: KeyAddress, draft: Draft | undefined): void {
     if (draft === undefined) this.#drafts.delete(nameOf(address))
     else this.#drafts.set(nameOf(address), draft)
+  }
+
+  rowDraftOf(address: KeyAddress): RowDraft | undefined {
+    return this.#rowDrafts.get(nameOf(address))
+  }
+
+  setRowDraft(address: KeyAddress, draft: RowDraft | undefined): void {
+    if (draft === undefined) this.#rowDrafts.delete(nameOf(address))
+    else this.#rowDrafts.set(nameOf(address), draft)
   }
 
   async edit(address: KeyAddress, edit: Edit): Promise<EditResult> {
@@ -63,10 +84,20 @@ export class Values {
     const made = await bridge.call('values.asCommands', address)
     const text = made.ok ? await receiveText(bridge, made.value) : made
     if (!text.ok) return notices.fail(text)
+    const { commandsCopied, commandsLacking } = language.messages.values
+    const isLacking = made.ok && made.value.isLacking
     await navigator.clipboard.writeText(text.value.toString()).then(
-      () => notices.tell(language.messages.values.commandsCopied(text.value.lines - 1), '', 'ok'),
+      () =>
+        notices.tell(commandsCopied(text.value.lines - 1), isLacking ? commandsLacking : '', isLacking ? 'warn' : 'ok'),
       (error: unknown) => notices.fail({ code: 'REFUSED', message: String(error) }),
     )
+  }
+
+  /** For an edit whose editor has left the screen before the answer came. */
+  tellOfFailure({ key }: KeyAddress, result: EditResult): void {
+    const { language, notices } = this.around
+    const problem = this.problemOf(result)
+    if (problem !== undefined) notices.tell(language.messages.values.lateFailure(key.slice(0, 100)), problem, 'warn')
   }
 
   /** Why an edit was not done, in the user's language. */

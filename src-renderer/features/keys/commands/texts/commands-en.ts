@@ -28,6 +28,8 @@ export const commandsEn = {
     stoppedBefore: (line: number) => `Stopped before line ${line}.`,
     outcomes: { unknown: 'May have run', unsent: 'Not sent' },
     unlisted: (count: string) => `Replies not shown: ${count}.`,
+    mayStillRun:
+      'A script that gets no answer may still be running, and blocks its node. SCRIPT KILL in the terminal ends one that has not written.',
     cutOff: 'The window lost touch with this run, so more commands may have run than it shows.',
   },
 }

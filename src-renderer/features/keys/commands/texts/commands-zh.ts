@@ -29,6 +29,8 @@ export const commandsZh: typeof commandsEn = {
     stoppedBefore: (line) => `已在第 ${line} 行之前停止。`,
     outcomes: { unknown: '可能已运行', unsent: '未发送' },
     unlisted: (count) => `另有 ${count} 条回复未显示。`,
+    mayStillRun:
+      '没有得到回复的脚本可能仍在运行，并会阻塞它的节点。如果它还没有写入，可以在终端中用 SCRIPT KILL 结束它。',
     cutOff: '窗口与这次运行失去了联系，实际运行的命令可能比显示的多。',
   },
 }
