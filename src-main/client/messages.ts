@@ -96,6 +96,7 @@ export const clientMessages = defineMessages('client', {
   nodeAnswersThere: (nodeId: string) => `node ${nodeId} answers there`,
   profileFileUnreadable: (path: string, code: string) => `the file ${path} cannot be read (${code})`,
   tls: (detail: string) => `TLS: ${detail}`,
+  scriptManages: 'the script names a command that manages the server',
   effectUnknown: 'this node does not know the command, so its effect is unknown',
   noProfileList: (problem: string) => `This is no list of Slotscope connections.${problem}`,
   nodeFailed: 'a majority of primaries considers it failed (FAIL)',

@@ -70,9 +70,9 @@ class Plans {
     if (this.#ofPage.get(sessionId)?.run?.report.state === 'running')
       throw new Refusal('REFUSED', commandsMessages.stillRunning)
     const planId = randomUUID()
-    const { commandCount, writeCount, writtenNodes, problems, problemCount } = plan
+    const { commandCount, writeCount, writtenNodes, changesOtherDatabases, problems, problemCount } = plan
     this.#ofPage.set(sessionId, { planId, connectionId, plan: problemCount === 0 ? plan : undefined })
-    return { planId, commandCount, writeCount, writtenNodes, problems, problemCount }
+    return { planId, commandCount, writeCount, writtenNodes, changesOtherDatabases, problems, problemCount }
   }
 
   async start(sessionId: string, planId: string, goesOn: boolean): Promise<RunReport> {

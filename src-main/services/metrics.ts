@@ -9,22 +9,15 @@ import { csvPortion } from '../metrics/tables/csv-portion.ts'
 import { differencesIn } from '../metrics/tables/differences.ts'
 import { readInfoLines } from '../metrics/tables/info-lines.ts'
 import { readLatencyEvents } from '../metrics/tables/latency-events.ts'
-import { killClient, resetSlowLog } from '../metrics/tables/node-actions.ts'
+import { actOnNodes, killClient, resetSlowLog } from '../metrics/tables/node-actions.ts'
 import { readSetup } from '../metrics/tables/node-setup.ts'
 import { survey } from '../metrics/tables/survey.ts'
-import type { ClusterConnections } from '../topology/connections/cluster-connections.ts'
 import type { CallTable } from './call-table.ts'
 import type { ServiceContext } from './service-context.ts'
 
 /** Calls about the metrics of each node. A connection's history begins with the first call that needs it. */
 export function metricCalls({ connections, log }: ServiceContext): CallTable<keyof MetricAnswers> {
   const samplers = new Map<string, Sampler>()
-
-  /** Another server may listen at the address of a cluster's failed node. */
-  const provenReachOf = (connectionId: string): ClusterConnections => {
-    const { reach } = connections.get(connectionId)
-    return reach.topology.kind === 'cluster' ? reach.pinned() : reach
-  }
 
   const samplerOf = (connectionId: string): Sampler => {
     const connection = connections.get(connectionId)
@@ -51,9 +44,14 @@ export function metricCalls({ connections, log }: ServiceContext): CallTable<key
       survey(connections.get(connectionId).reach, (asker) => readClients(asker, bytesFromExact(filter))),
     'figures.info': ({ connectionId, filter }) =>
       survey(connections.get(connectionId).reach, (asker) => readInfoLines(asker, bytesFromExact(filter))),
-    'figures.resetSlowLog': ({ connectionId, node }) => survey(provenReachOf(connectionId), resetSlowLog, node),
+    'figures.resetSlowLog': ({ connectionId, node }) =>
+      actOnNodes(connections.get(connectionId).reach, resetSlowLog, node),
     'figures.killClient': ({ connectionId, node, clientId, clientAddress }) =>
-      survey(provenReachOf(connectionId), (asker) => killClient(asker, clientId, bytesFromExact(clientAddress)), node),
+      actOnNodes(
+        connections.get(connectionId).reach,
+        (asker) => killClient(asker, clientId, bytesFromExact(clientAddress)),
+        node,
+      ),
     'figures.commands': ({ connectionId }) => survey(connections.get(connectionId).reach, readCommandCosts),
     'figures.bigCommands': ({ connectionId }) => survey(connections.get(connectionId).reach, readBigCommands),
     'figures.differences': async ({ connectionId }) =>

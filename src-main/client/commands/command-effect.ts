@@ -142,6 +142,9 @@ const ALWAYS_CHANGE = new Set([
   '_fetch_file',
 ])
 const READING_SCRIPTS = new Set(['eval_ro', 'evalsha_ro', 'fcall_ro'])
+/** Servers let a read-only script run these, since they write no key. */
+const MANAGING_IN_SCRIPT =
+  /\b(cluster["', \t-\r]+((add|del)slots(range)?|(flush|migrate|sync)slots|cancelslotmigrations|bumpepoch|failover|forget|meet|migration|replicate|saveconfig|set-config-epoch|setslot)|(slow|command)log["', \t-\r]+reset)\b/i
 
 /** Whether a command only reads or only affects the connection, on any server. False also if only its flags would tell. */
 export function isKnownToLook(args: readonly Bytes[]): boolean {
@@ -168,6 +171,8 @@ export function refusalOf(args: readonly Bytes[], table: CommandTable | undefine
   // A server keeps such a script from writing by the same table.
   if (ALWAYS_CHANGE.has(name) || (READING_SCRIPTS.has(name) && table.flagsOf(['zdiffstore']).has('readonly')))
     return refused(args, 'it may write or manage the server, although COMMAND does not say so')
+  if (READING_SCRIPTS.has(name) && MANAGING_IN_SCRIPT.test(args.join(' ')))
+    return refused(args, clientMessages.scriptManages)
   if (flags.has('readonly') && !MAY_CHANGE.has(name)) return undefined
   return flags.has('may_replicate') || MAY_CHANGE.has(name)
     ? refused(args, 'it may write or send messages to applications')

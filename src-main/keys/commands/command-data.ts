@@ -23,6 +23,8 @@ export interface PlanSummary {
   readonly writeCount: number
   /** The primaries that they go to; undefined if that is not known of all. */
   readonly writtenNodes: readonly NodeLabel[] | undefined
+  /** Whether one of them also changes other databases than the chosen one. */
+  readonly changesOtherDatabases: boolean
   /** The first ones. With any, the plan can't be run. */
   readonly problems: readonly LineProblem[]
   readonly problemCount: number

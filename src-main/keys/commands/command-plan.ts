@@ -14,6 +14,7 @@ const MAX_PROBLEMS = 100
 const LINES_A_TURN = 2000
 /** They have no key, and do the same at any node. */
 const OF_ANY_NODE = /^(ping|echo|time|publish)$/
+const OF_SEVERAL_DATABASES = /^(flushall|swapdb|move)$/
 
 /** One command, or those between MULTI and EXEC. */
 export interface PlanStep {
@@ -31,6 +32,7 @@ export class CommandPlan {
   problemCount = 0
   commandCount = 0
   writeCount = 0
+  changesOtherDatabases = false
   readonly #written = new Set<NodeLabel | undefined>()
   #transaction: PlanStep | undefined
   /** In the open transaction. */
@@ -70,6 +72,8 @@ export class CommandPlan {
     const name = asciiLower(args[0])
     if (name === 'multi' || name === 'exec') return this.#mark(line, name)
     this.commandCount++
+    this.changesOtherDatabases ||=
+      OF_SEVERAL_DATABASES.test(name) || (name === 'copy' && args.slice(3).some((word) => /^db$/i.test(word)))
     if (mayWrite === true) {
       this.writeCount++
       this.#written.add(this.router.routeOf(command).node)

@@ -1,7 +1,28 @@
+import { failureOfDoubt } from '../../client/connect-failure.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import type { Bytes } from '../../shared/bytes.ts'
-import { type Asker, itemsOf, numberOf } from './survey.ts'
-import type { ActionOutcome } from './table-data.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
+import { type Asker, itemsOf, type NodeReader, numberOf, survey } from './survey.ts'
+import type { ActionOutcome, NodeReport } from './table-data.ts'
+
+/** Acts on all nodes, or on one. An unrelated server may listen at the address of a failed node, or at the one that a replica announces. */
+export function actOnNodes<T>(
+  cluster: ClusterConnections,
+  act: NodeReader<T>,
+  only?: NodeAddress,
+): Promise<NodeReport<T>> {
+  const { nodes, topology, primaries } = cluster
+  if (topology.kind === 'cluster') return survey(cluster.pinned(), act, only)
+  const watchedIds = (topology.sentinelGroups ?? []).flatMap(({ primaryId, promotedId }) => [primaryId, promotedId])
+  const own = [...primaries, ...nodes.filter(({ nodeId }) => watchedIds.includes(nodeId))]
+  const open: ClusterConnections['open'] = (address) => {
+    const { shard } = cluster.labelAt(address)
+    const isOwn = shard === undefined || own.some((node) => node.shard === shard)
+    return isOwn ? cluster.open(address) : Promise.reject(failureOfDoubt('unproven', address))
+  }
+  return survey({ nodes, topology, open }, act, only)
+}
 
 /** Slow commands may come at once, so the entries afterwards are told from the old ones by their ids. */
 export async function resetSlowLog(asker: Asker): Promise<ActionOutcome | undefined> {

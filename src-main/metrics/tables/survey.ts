@@ -37,7 +37,7 @@ const NODE_LIMIT_MS = 6000
 
 /** Asks all nodes, replicas too, or only one, each on a connection of its own, because replies may be long. One that fails or hangs is named, and left out. */
 export async function survey<T>(
-  cluster: ClusterConnections,
+  cluster: Pick<ClusterConnections, 'nodes' | 'topology' | 'open'>,
   read: NodeReader<T>,
   only?: NodeAddress,
 ): Promise<NodeReport<T>> {

@@ -36,6 +36,12 @@
     scroller?.scrollTo({ top: untrack(() => scrollTopPx) })
   })
 
+  let shownOrder = untrack(() => app.keys.sortedBy)
+  $effect(() => {
+    if (shownOrder !== app.keys.sortedBy) scroller?.scrollTo({ top: 0 })
+    shownOrder = app.keys.sortedBy
+  })
+
   $effect(() => {
     const name = app.keys.opened
     if (name !== undefined) cursor = { index: untrack(() => active), row: (anchor = { kind: 'key', name }) }

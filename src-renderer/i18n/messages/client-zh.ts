@@ -84,6 +84,7 @@ export const clientZh: Translations['client'] = {
   nodeAnswersThere: (nodeId) => `该地址上是节点 ${nodeId}`,
   profileFileUnreadable: (path, code) => `无法读取文件 ${path}（${code}）`,
   tls: (detail) => `${detail}`,
+  scriptManages: '脚本中出现了管理服务器的命令',
   effectUnknown: '该节点不认识此命令',
   noProfileList: (problem) => `这不是 Slotscope 的连接列表。${problem}`,
   nodeFailed: '多数主节点认定它已下线',

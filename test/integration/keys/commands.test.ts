@@ -213,6 +213,15 @@ for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2',
         expect([(await run('GET a', own)).results[0].reply, await cluster.keyTotal()]).toEqual(['(nil)', 0])
       })
 
+      it('takes a read-only script that manages the cluster for a write, and names other databases', async () => {
+        const own = await asUser()
+        await lab.page.value('connection.update', { ...own, readOnly: true })
+        const script = { keys: '', args: '' }
+        expect((await check("return redis.call('CLUSTER', 'DELSLOTS', 1)", { ...own, script })).problemCount).toBe(1)
+        const changesOthers = async (text: string) => (await check(text)).changesOtherDatabases
+        expect([await changesOthers('FLUSHDB'), await changesOthers('flushall')]).toEqual([false, true])
+      })
+
       it('follows redirects for a user who may not run COMMAND', async () => {
         expect((await run('SET a 1\nSET b 2', await asUser('-command'))).counts.ok).toBe(2)
         expect([await client.get('a'), await client.get('b')]).toEqual(['1', '2'])

@@ -193,6 +193,7 @@
     onconfirm={() => void draft.run(draft.plan!)}
   >
     <DestinationLine {destination} verb="writes" only={plan.writtenNodes} />
+    {#if plan.changesOtherDatabases}<p class="text-warn">{text.otherDatabases}</p>{/if}
   </ConfirmDialog>
 {/if}
 

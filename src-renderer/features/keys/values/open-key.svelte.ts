@@ -105,6 +105,10 @@ export class OpenKey {
 
   /** One that is there already stays, and then so does this one. */
   #moveDraft(to: KeyAddress): void {
+    if (this.#values.rowDraftOf(to) === undefined) {
+      this.#values.setRowDraft(to, this.#values.rowDraftOf(this.address))
+      this.#values.setRowDraft(this.address, undefined)
+    }
     if (this.#values.draftOf(to) !== undefined) return
     this.#values.setDraft(to, this.draft)
     this.draft = undefined

@@ -80,7 +80,8 @@ export class RowEdit {
         : { kind: 'change', place, version: seen.version, value: { ...(seen.editable as TypedValue), text: this.text } }
     this.isBusy = true
     const result = await this.#open.edit(edit, () => this.text === text && this.end())
-    this.problem = this.#values.problemOf(result)
+    const { rowConflict } = this.#values.around.language.messages.values
+    this.problem = result.outcome === 'changed' ? rowConflict : this.#values.problemOf(result)
     if (!this.#isShown) this.#values.tellOfFailure(this.#open.address, result)
     this.isBusy = false
   }

@@ -12,6 +12,8 @@ export const commandsEn = {
     words: 'Separated by blanks',
     confirmTitle: 'Run this in production?',
     confirmLead: (writes: string, all: string) => `Commands that may change something: ${writes} of ${all}.`,
+    otherDatabases:
+      'FLUSHALL, SWAPDB, MOVE and COPY … DB change other databases too. These commands include one of them.',
     results: 'Results',
     empty: 'Nothing run yet',
     hints: {

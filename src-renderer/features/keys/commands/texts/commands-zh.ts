@@ -14,6 +14,7 @@ export const commandsZh: typeof commandsEn = {
     words: '用空格分隔',
     confirmTitle: '要在生产环境中运行吗？',
     confirmLead: (writes, all) => `${all} 条命令中有 ${writes} 条可能会做出修改。`,
+    otherDatabases: 'FLUSHALL、SWAPDB、MOVE 和 COPY … DB 还会修改其他数据库，而这些命令中含有其中之一。',
     results: '结果',
     empty: '尚未运行',
     hints: {

@@ -51,6 +51,8 @@ export const valuesEn = {
     commandsLacking: 'They leave out the stream’s IDMP ids, and pending entries whose messages were deleted.',
     lateFailure: (key: string) => `Check your edit of ${key}`,
     lateSuccess: 'It was already under way when you closed the dialog, and is done.',
+    rowConflict:
+      'It has changed on the server meanwhile, so nothing was written. Copy what you need, and discard your edit to see the new value.',
     deleteKey: 'Delete the key',
     deleteTitle: 'Delete this key?',
     deleteLead: 'It is deleted with all that it holds. This can’t be undone.',

@@ -51,6 +51,7 @@ export const valuesZh: typeof valuesEn = {
     commandsLacking: '这些命令不包含这个流的 IDMP ID，以及消息已被删除的待确认条目。',
     lateFailure: (key) => `请检查你对 ${key} 的编辑`,
     lateSuccess: '关闭对话框时它已在进行，现已完成。',
+    rowConflict: '它在服务器上已被修改，因此没有写入。请复制需要的内容，然后放弃编辑以查看新值。',
     deleteKey: '删除键',
     deleteTitle: '删除这个键？',
     deleteLead: '它及其全部内容都会被删除。此操作无法撤销。',
