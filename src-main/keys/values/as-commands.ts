@@ -54,6 +54,9 @@ function losesState(value: Value, ids: ReadonlySet<string>): boolean {
 }
 
 function commandsOf({ key, value, part, hasMore, expiresAtMs }: Piece): TimedCommand[] {
+  // An expiry of its own would reach a key that is there already, and has refused the value.
+  if (value.form === 'dump')
+    return [['RESTORE', key, expiresAtMs === undefined ? '0' : { untilMs: expiresAtMs }, value.bytes]]
   const filling =
     value.form === 'string' && part === 1 ? [['SET', key, value.bytes]] : fillCommands(key, value, new Set())
   return hasMore || expiresAtMs === undefined ? filling : [...filling, ['PEXPIRE', key, { untilMs: expiresAtMs }]]

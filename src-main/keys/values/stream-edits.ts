@@ -4,8 +4,13 @@ import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
 import { valueMessages } from '../messages/value.ts'
 import { doneIfCounted, hasType, replyIs, writeChecked, writeOnce } from './checked-write.ts'
 import { listOf, readClipped } from './clipped-read.ts'
-import { accepted, type KeyLine, numberOf, ValueRefusal } from './key-line.ts'
+import { accepted, type KeyLine, lacksScripts, numberOf, ValueRefusal } from './key-line.ts'
 import type { EditOutcome, StreamEdit } from './value-data.ts'
+
+/** ARGV: the number of entries to keep, and the most to delete. Gives 0 if the stream is gone. */
+const TRIM_SCRIPT = `if redis.call('TYPE', KEYS[1]).ok ~= 'stream' then return 0 end
+redis.call('XTRIM', KEYS[1], 'MAXLEN', math.max(tonumber(ARGV[1]), redis.call('XLEN', KEYS[1]) - tonumber(ARGV[2])))
+return 1`
 
 /** @throws ValueRefusal, ConnectFailure: nothing was changed then */
 export function applyStreamEdit(line: KeyLine, edit: StreamEdit): Promise<EditOutcome> {
@@ -51,12 +56,24 @@ async function trim(
   const { key } = line
   if (by === 'MINID' && listOf(await readClipped(line, ['XRANGE', key, threshold, '+', 'COUNT', '1'])).length === 0)
     throw new ValueRefusal(valueMessages.trimPastEnd)
-  const isCounted = by === 'MAXLEN' && seenLength !== undefined && /^\d+$/.test(threshold)
-  const leastKept = isCounted
-    ? numberOf(await line.read(['XLEN', key]))! - Math.max(0, seenLength - Number(threshold))
-    : 0
-  const kept = leastKept > Number(threshold) ? String(leastKept) : threshold
-  return writeChecked(line, { checks: [hasType(key, 'stream')], writes: [['XTRIM', key, by, kept]] })
+  if (by === 'MAXLEN' && seenLength !== undefined)
+    return trimCounted(line, threshold, Math.max(0, seenLength - Number(threshold)))
+  return writeChecked(line, { checks: [hasType(key, 'stream')], writes: [['XTRIM', key, by, threshold]] })
+}
+
+/** Entries may arrive at any moment, so the length is read where the stream is trimmed. */
+async function trimCounted(line: KeyLine, keptCount: string, mostCount: number): Promise<EditOutcome> {
+  const { key } = line
+  const isStream = hasType(key, 'stream')
+  if (mostCount === 0) return writeChecked(line, { checks: [isStream], writes: [] })
+  const [sent] = await line.send([['EVAL', TRIM_SCRIPT, '1', key, keptCount, String(mostCount)]])
+  if (sent!.fate === 'lost') return 'unknown'
+  if (!lacksScripts(sent!.reply)) return doneIfCounted(sent!.reply)
+  const length = numberOf(await line.read(['XLEN', key]))!
+  return writeChecked(line, {
+    checks: [isStream, replyIs(['XLEN', key], String(length), 'changed')],
+    writes: [['XTRIM', key, 'MAXLEN', String(Math.max(Number(keptCount), length - mostCount))]],
+  })
 }
 
 async function destroyGroup(line: KeyLine, group: Bytes, seenPendingCount: number): Promise<EditOutcome> {

@@ -12,6 +12,8 @@ import {
 const ESCAPE = /\\\\|\\u[dD][89abAB][\da-fA-F]{2}\\u[dD][c-fC-F][\da-fA-F]{2}|\\u[\da-fA-F]{4}/g
 /** What can't be seen, or could pass for the syntax of JSON, stays an escape. */
 const VISIBLE = /^(?![\0-\x7f])[\p{L}\p{N}\p{P}\p{S}]$/u
+/** The browser's work on a line grows with the square of the characters that are drawn apart in it. */
+const MAX_LINE_CHARS = 5000
 
 class Character extends WidgetType {
   readonly #escape: string
@@ -38,7 +40,8 @@ class Character extends WidgetType {
 
 const escapes = new MatchDecorator({
   regexp: ESCAPE,
-  decoration: ([escape]) => {
+  decoration: ([escape], view, at) => {
+    if (view.state.doc.lineAt(at).length > MAX_LINE_CHARS) return null
     const character = JSON.parse(`"${escape}"`) as string
     return VISIBLE.test(character) ? Decoration.replace({ widget: new Character(escape, character) }) : null
   },

@@ -222,7 +222,23 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
       await page.getByText('Check your edit of job').waitFor()
       await open('job')
       expect(await page.getByTestId('row-draft').inputValue()).toBe('mine')
-      await press('row-draft', 'Escape')
+      await shop.client.rename('job', '{job}away')
+      await press('value-refresh')
+      await shows('row-stranded', 'mine')
+      await picturesOf(page, 'row-stranded')
+      await page.getByTestId('row-stranded').getByText('Discard').click()
+      await shop.client.rename('{job}away', 'job')
+    })
+
+    it('Edit opens no other item of a list than the one that is shown', async () => {
+      await shop.client.rpush('queue', 'shown')
+      await open('queue')
+      await click('member-row')
+      await shows('value-text', 'shown')
+      await shop.client.lpush('queue', 'newer')
+      await press('value-edit')
+      await shows('value-text', 'newer')
+      expect(await page.getByTestId('value-draft').count()).toBe(0)
     })
 
     it('Delete takes only keys that are listed, and says which it has not found', async () => {

@@ -193,6 +193,15 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       expect(await client.ttl('large:json')).toBeGreaterThan(0)
     })
 
+    it('a string of many escapes is edited with its escapes as they are', async () => {
+      await client.set('escaped', `{"a":"${String.raw`\u4e2d`.repeat(100_000)}","b":"\\u4e2d"}`)
+      await open('escaped')
+      await click('value-edit')
+      await page.getByTestId('value-draft').getByText('u4e2d').first().waitFor()
+      expect(await page.locator('.cm-escape').count()).toBeLessThan(2)
+      await click('value-discard')
+    })
+
     it('a file is stored byte for byte, and a value in gzip stays in gzip', async () => {
       const load = async (key: string, buffer: Buffer) => {
         await open(key)

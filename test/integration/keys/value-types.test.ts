@@ -167,6 +167,19 @@ for (const kind of ['redis-6.2', 'valkey-9'] as const)
       })
     })
 
+    it('a trim deletes no more than was counted, while entries arrive', async () => {
+      const { node, ask } = await serve(kind, [])
+      let addedCount = 0
+      const add = () => node.call('xadd', 's', `${++addedCount}-0`, 'f', 1)
+      while (addedCount < 100) await add()
+      let isOver = false
+      const trimming = ask('values.edit', 's', {
+        edit: { kind: 'trim', by: 'MAXLEN', threshold: '90', seenLength: 100 },
+      }).finally(() => (isOver = true))
+      while (!isOver) await add()
+      expect([await trimming, await node.call('xlen', 's')]).toEqual(['done', addedCount - 10])
+    })
+
     it.each([[[]], [['-@scripting']], [['-@scripting', '-@transaction']]])(
       'groups are managed without losing a pending entry (rules %j)',
       async (rules) => {

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
+  import CopyButton from '../../../ui/CopyButton.svelte'
   import EmptyState from '../../../ui/EmptyState.svelte'
   import Failure from '../../../ui/Failure.svelte'
   import JobProgress from '../../../ui/JobProgress.svelte'
@@ -40,6 +41,11 @@
   /** The key has gone, or has got another type, while it was edited. */
   const isDraftStranded = $derived(
     head !== undefined && open.draft !== undefined && open.draft.place.type !== head.type,
+  )
+  const strandedRow = $derived(
+    head === undefined || values.rowDraftOf(open.address)?.place.type === head.type
+      ? undefined
+      : values.rowDraftOf(open.address),
   )
   let isShown = true
 
@@ -86,6 +92,16 @@
   {#if open.head.failure}<div class="value-failure">
       <Failure failure={open.head.failure} testId="value-failure" />
     </div>{/if}
+  {#if strandedRow}
+    <p class="value-note" role="alert">{words.stranded}</p>
+    <div class="value-bar" data-testid="row-stranded">
+      <bdi class="rest mono truncate">{strandedRow.text}</bdi>
+      <CopyButton text={() => strandedRow.text} label={words.copyDraft} />
+      <button type="button" class="button" onclick={() => values.setRowDraft(open.address, undefined)}>
+        {words.discard}
+      </button>
+    </div>
+  {/if}
   {#if isDraftStranded}
     <DraftEditor {open} current={null} isReadOnly={connection.readOnly} />
   {:else if head?.type === 'none'}

@@ -69,15 +69,20 @@ export class OpenKey {
   /** Fetches all of a value into a new draft, unless the user has gone on to another one. @returns what has kept it from that */
   async beginDraft(
     place: Place,
-    { formats }: OpenedValue,
+    { formats, version: shownVersion }: OpenedValue,
     isStillShown: () => boolean,
   ): Promise<Extract<Result<unknown>, { ok: false }> | undefined> {
-    const { bridge } = this.#values.around
+    const { bridge, language } = this.#values.around
     const as = formats.at(-1) as TypedForm['as']
     const begun = await bridge.call('values.beginEdit', { ...this.address, place, as, isGzip: formats[0] === 'gzip' })
     if (!begun.ok) return begun
     if (begun.value === null) return void (await this.refresh())
     const { version, form, transfer } = begun.value
+    // Another item may be at that index by now.
+    if (place.type === 'list' && version !== shownVersion) {
+      await this.refresh()
+      return { ok: false, code: 'REFUSED', message: language.messages.values.outcomes.changed }
+    }
     const text = await receiveText(bridge, transfer)
     if (!text.ok) return text
     if (isStillShown()) this.draft = { place, version, form, original: text.value, text: text.value }

@@ -40,12 +40,12 @@ export class RowEdit {
   }
 
   /** A row has only the start of a value. @returns undefined if it is no longer what the row shows */
-  async read({ place, version }: MemberRow): Promise<SeenRow | undefined> {
-    const [{ bridge, language, notices }, own] = [this.#values.around, place as SeenRow['place']]
+  async read(row: MemberRow): Promise<SeenRow | undefined> {
+    const [{ bridge, language, notices }, own] = [this.#values.around, row.place as SeenRow['place']]
     const opened = await bridge.call('values.open', { ...this.#open.address, place: own, format: 'text' })
     if (!opened.ok) return void notices.fail(opened)
     const seen = opened.value
-    if (seen !== null && (version === undefined || seen.version === version)) return { place: own, seen }
+    if (seen !== null && isShownBy(row, seen)) return { place: own, seen }
     notices.fail({ code: 'REFUSED', message: language.messages.values.outcomes[seen === null ? 'gone' : 'changed'] })
     return void (await this.#open.refresh())
   }
@@ -89,4 +89,10 @@ export class RowEdit {
 
 function textOf({ score, editable }: OpenedValue): string | undefined {
   return score ?? editable?.text
+}
+
+function isShownBy({ version, preview }: MemberRow, { version: now, score }: OpenedValue): boolean {
+  // Servers spell a score in several ways.
+  if (score !== undefined) return score === preview || Number(score) === Number(preview)
+  return version === undefined || version === now
 }
