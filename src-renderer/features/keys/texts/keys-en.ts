@@ -153,7 +153,7 @@ export const keysEn = {
     deleteTitle: (count: number) => (count === 1 ? 'Delete 1 key?' : `Delete ${count} keys?`),
     notFound: (count: number) => `${count} ${count === 1 ? 'key was' : 'keys were'} not found, and so not deleted`,
     notFoundHint:
-      'If a new scan still lists such a key, it is at a node that does not own its slot. To move it to the owner, run: slotscope trib fix --search-multiple-owners',
+      'If a new scan still lists such a key, it is at a node that does not own its slot. To move it to the owner, run: slotscope trib fix --search-multiple-owners HOST:PORT',
     problemOfSome: (count: number, problem: string) => `${count} ${count === 1 ? 'key' : 'keys'}: ${problem}`,
     deletedAlready: (count: number) => `${count} of the selected keys ${count === 1 ? 'is' : 'are'} deleted already.`,
     deleteLead: 'They are deleted with all that they hold. This can’t be undone.',

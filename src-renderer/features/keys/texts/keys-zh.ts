@@ -134,7 +134,7 @@ export const keysZh: typeof keysEn = {
     deleteTitle: (count) => `删除 ${count} 个键？`,
     notFound: (count) => `有 ${count} 个键未找到，因此没有删除`,
     notFoundHint:
-      '如果重新扫描后仍列出这样的键，说明它位于不拥有其槽的节点上。要把它移到槽的所有者，请运行：slotscope trib fix --search-multiple-owners',
+      '如果重新扫描后仍列出这样的键，说明它位于不拥有其槽的节点上。要把它移到槽的所有者，请运行：slotscope trib fix --search-multiple-owners HOST:PORT',
     problemOfSome: (count, problem) => `${count} 个键：${problem}`,
     deletedAlready: (count) => `所选的键中已有 ${count} 个被删除。`,
     deleteLead: '它们及其全部内容都将被删除，且无法撤销。',
