@@ -75,7 +75,7 @@ const edit = v.variant('kind', [
   v.object({ kind: v.literal('create'), member, ttlMs }),
   v.object({ kind: v.literal('add'), member }),
   v.object({ kind: v.literal('change'), place, version: short, value }),
-  v.object({ kind: v.literal('remove'), place, version: short }),
+  v.object({ kind: v.literal('remove'), place, version: short, seenScore: v.optional(short) }),
   v.object({ kind: v.literal('score'), name, seenScore: short, score: short }),
   v.object({ kind: v.literal('expire'), field: v.optional(name), ttlMs }),
   v.object({ kind: v.literal('acknowledge'), group: name, id: entryId }),

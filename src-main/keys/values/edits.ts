@@ -39,7 +39,7 @@ export async function applyEdit(line: KeyLine, edit: Edit): Promise<EditOutcome>
     case 'change':
       return change(line, edit.place, edit.version, valueOf(edit.value))
     case 'remove':
-      return remove(line, edit.place, edit.version)
+      return remove(line, edit)
     case 'score': {
       const name = bytesFromExact(edit.name)
       return writeChecked(line, {
@@ -192,16 +192,19 @@ async function fieldExpiry(line: KeyLine, name: Bytes, asking: Command): Promise
   return numberOf(replyItems(accepted(reply!))?.[0])
 }
 
-function remove(line: KeyLine, place: Place, version: string): Promise<EditOutcome> {
+function remove(line: KeyLine, { place, version, seenScore }: Extract<Edit, { kind: 'remove' }>): Promise<EditOutcome> {
   const { key } = line
   if (place.type === 'string' || place.type === 'ReJSON-RL') throw new ValueRefusal(valueMessages.stringHasNoMembers)
   if (place.type === 'array' || place.type === 'vectorset') throw new ValueRefusal(valueMessages.onlyShown)
   if (place.type === 'stream') return writeOnce(line, [['XDEL', key, place.id]], doneIfCounted)
   const checks = isUnchanged(key, place, version)
   if (place.type === 'list') return removeItem(line, { index: place.index, version, checks })
+  const name = bytesFromExact(place.name)
+  if (place.type === 'zset' && seenScore !== undefined)
+    checks.push(replyIs(['ZSCORE', key, name], seenScore, 'changed'))
   return writeChecked(line, {
     checks,
-    writes: [[{ hash: 'HDEL', set: 'SREM', zset: 'ZREM' }[place.type], key, bytesFromExact(place.name)]],
+    writes: [[{ hash: 'HDEL', set: 'SREM', zset: 'ZREM' }[place.type], key, name]],
   })
 }
 

@@ -154,7 +154,12 @@ export type Edit =
   | { readonly kind: 'create'; readonly member: NewMember; readonly ttlMs?: number | undefined }
   | { readonly kind: 'add'; readonly member: NewMember }
   | { readonly kind: 'change'; readonly place: Place; readonly version: string; readonly value: TypedValue }
-  | { readonly kind: 'remove'; readonly place: Place; readonly version: string }
+  | {
+      readonly kind: 'remove'
+      readonly place: Place
+      readonly version: string
+      readonly seenScore?: string | undefined
+    }
   | { readonly kind: 'score'; readonly name: string; readonly seenScore: string; readonly score: string }
   /** Without a time, the key or its field never expires. */
   | { readonly kind: 'expire'; readonly field?: string | undefined; readonly ttlMs?: number | undefined }

@@ -18,7 +18,7 @@
 
 <Dialog title={text.offTitle} lead={text.offLead(connection.name)} testId="write-dialog" {onclose}>
   <form class="stack-4" onsubmit={submit}>
-    <TypedName {connection} testId="write-name" onjudged={(isRight) => (mayGoOn = isRight)} />
+    <TypedName {connection} testId="write-name" autofocus onjudged={(isRight) => (mayGoOn = isRight)} />
     <footer class="button-row">
       <button type="button" class="button" onclick={onclose}>{i18n.messages.app.cancel}</button>
       <button type="submit" class="button primary" data-testid="write-allow" disabled={!mayGoOn}>

@@ -73,6 +73,7 @@
   {#if !isOne}<TypedName
       connection={props.connection}
       testId="keys-delete-name"
+      autofocus
       onjudged={(isRight) => (isNamed = isRight)}
     />{/if}
 </EditDialog>

@@ -167,6 +167,16 @@ for (const kind of ['redis-6.2', 'valkey-9'] as const)
       })
     })
 
+    it('a member is not removed with another score than the one that was seen', async () => {
+      const { node, ask } = await serve(kind, [])
+      await node.call('zadd', 'z', 999, 'job')
+      const remove = (seenScore: string) =>
+        ask('values.edit', 'z', {
+          edit: { kind: 'remove', place: { type: 'zset', name: 'job' }, version: '', seenScore },
+        })
+      expect([await remove('1'), await remove('999')]).toEqual(['changed', 'done'])
+    })
+
     it('a trim deletes no more than was counted, while entries arrive', async () => {
       const { node, ask } = await serve(kind, [])
       let addedCount = 0

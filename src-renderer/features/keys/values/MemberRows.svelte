@@ -58,6 +58,13 @@
     void finish(event.key === 'Enter')
   }
 
+  /** A field of one line would turn them into blanks. */
+  function refuseLineBreaks(event: ClipboardEvent) {
+    if (type === 'zset' || !/[\r\n]/.test(event.clipboardData?.getData('text/plain') ?? '')) return
+    event.preventDefault()
+    edit.problem = words.rowLineBreaks
+  }
+
   function openRow({ target }: Event, { place }: MemberRow) {
     if (place !== undefined && edit.current === undefined && !(target as Element).closest('.tool')) onopen(place)
   }
@@ -73,6 +80,7 @@
     spellcheck="false"
     bind:value={edit.text}
     {onkeydown}
+    onpaste={refuseLineBreaks}
     {@attach (input) => (input.focus(), input.select())}
   />
 {/snippet}

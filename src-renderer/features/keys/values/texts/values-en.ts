@@ -53,6 +53,7 @@ export const valuesEn = {
     lateSuccess: 'It was already under way when you closed the dialog, and is done.',
     rowConflict:
       'It has changed on the server meanwhile, so nothing was written. Copy what you need, and discard your edit to see the new value.',
+    rowLineBreaks: 'Nothing was pasted, since a row takes no line breaks. Open the member to edit several lines.',
     deleteKey: 'Delete the key',
     deleteTitle: 'Delete this key?',
     deleteLead: 'It is deleted with all that it holds. This can’t be undone.',

@@ -52,6 +52,7 @@ export const valuesZh: typeof valuesEn = {
     lateFailure: (key) => `请检查你对 ${key} 的编辑`,
     lateSuccess: '关闭对话框时它已在进行，现已完成。',
     rowConflict: '它在服务器上已被修改，因此没有写入。请复制需要的内容，然后放弃编辑以查看新值。',
+    rowLineBreaks: '没有粘贴，因为行内编辑不支持换行。要编辑多行内容，请打开这个成员。',
     deleteKey: '删除键',
     deleteTitle: '删除这个键？',
     deleteLead: '它及其全部内容都会被删除。此操作无法撤销。',
