@@ -87,12 +87,26 @@ function compactLibraries(): Plugin {
           mangle: false,
         })
         if (errors.length > 0) this.error(errors[0]!.message)
-        // The comments that name each package are all that tells where the code is from.
-        const packages = foreign.map(([id]) => /.*(node_modules\/(?:@[^/]+\/)?[^/]+\/)/.exec(id)?.[1] ?? '')
-        chunk.code = [...new Set(packages)].map((folder) => `//#region ${folder}\n`).join('') + code
+        chunk.code = packageComments(foreign.map(([id]) => id)) + code
       }
     },
   }
+}
+
+function namedPackages(): Plugin {
+  return {
+    name: 'named-packages',
+    generateBundle(_, bundle) {
+      for (const chunk of Object.values(bundle))
+        if (chunk.type === 'chunk') chunk.code = packageComments(chunk.moduleIds) + chunk.code
+    },
+  }
+}
+
+/** In minified code, these are all that tells where it is from. */
+function packageComments(moduleIds: readonly string[]): string {
+  const folders = moduleIds.flatMap((id) => /.*(node_modules\/(?:@[^/]+\/)?[^/]+\/)/.exec(id)?.[1] ?? [])
+  return [...new Set(folders)].map((folder) => `//#region ${folder}\n`).join('')
 }
 
 /** TypeScript doesn't let CommonJS import the declarations of an ES module, unless it says so in this way. */
@@ -180,11 +194,14 @@ export default defineConfig({
   },
   renderer: {
     root: at('src-renderer'),
-    plugins: [svelte()],
+    plugins: [svelte(), namedPackages()],
     build: {
       outDir: at('out/renderer'),
       license: LICENCES,
       emptyOutDir: true,
+      minify: true,
+      // The limit that counts is that of the first page, gzipped, which `npm run bench -- ui` checks.
+      chunkSizeWarningLimit: 2000,
       // A small asset as a data: URL would need a wider Content-Security-Policy.
       assetsInlineLimit: 0,
       rolldownOptions: { input: { index: at('src-renderer/index.html') }, checks: { bundlerTimings: false } },

@@ -11,4 +11,5 @@ import { App } from './app/app-state.svelte.ts'
 const target = document.getElementById('app')
 if (target === null) throw new Error('index.html has no #app')
 
-mount(AppRoot, { target, props: { app: new App(connectBridge()) } })
+// Running the modules and building the first page are two tasks, since together they take a slow machine a tenth of a second.
+setTimeout(() => mount(AppRoot, { target, props: { app: new App(connectBridge()) } }))

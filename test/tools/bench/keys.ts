@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
-import { Redis } from 'ioredis'
+import { Cluster, Redis } from 'ioredis'
 import type { Page } from 'playwright-core'
 import type { SandboxInfo } from '../../../src-main/contract/model.ts'
 import { launchChromium, openPage, screenshot, terminalText } from '../support/browser.ts'
@@ -11,6 +11,7 @@ import { until } from '../support/until.ts'
 import { BrowsingUser } from './keys/browsing-user.ts'
 import { KEY_COUNT, LARGE_KEY, writeMillionKeys } from './keys/million-keys.ts'
 import { type LongestTasks, type OfBoth, VitalSigns } from './keys/vital-signs.ts'
+import { watchLongTasks } from './long-tasks.ts'
 import { keepTable } from './results.ts'
 import { InspectedThreads } from './soak/inspected-threads.ts'
 import { openJsonSocket } from './soak/json-socket.ts'
@@ -20,6 +21,7 @@ type Kind = keyof typeof ENGINES
 const MAX_TASK_MS = 100
 const MAX_GROWTH_BYTES = 5 * 2 ** 20
 const MAX_SHARE = 0.1
+const JSON_KEY = 'report:json'
 
 interface Measured {
   readonly scanS: number
@@ -30,6 +32,7 @@ interface Measured {
   readonly heapsBytes: readonly OfBoth[]
   readonly largeMs: number
   readonly largeTasksMs: OfBoth
+  readonly editorTasksMs: OfBoth
 }
 
 /** A million keys in the built app and Chromium, on one kind of server after the other. */
@@ -61,15 +64,16 @@ export async function keys([minutesText = '10', ...named]: readonly string[]): P
       row("the app's heap, likewise", heap('app')),
       row('a value of 100 MB shows its first part after', ({ largeMs }) => `${largeMs.toFixed(0)} ms`),
       row('longest task meanwhile: page; app', ({ largeTasksMs }) => tasks(largeTasksMs)),
+      row('longest task while 8 MB of JSON open in the editor: page; app', ({ editorTasksMs }) => tasks(editorTasksMs)),
     ],
   )
   if (!all.every(isWithinLimits))
     throw new Error(`A task took over ${MAX_TASK_MS} ms, a heap grew by over 5 MB, or a scan took more than its share.`)
 }
 
-function isWithinLimits({ tasksMs, largeTasksMs, heapsBytes, serverShare }: Measured): boolean {
+function isWithinLimits({ tasksMs, largeTasksMs, editorTasksMs, heapsBytes, serverShare }: Measured): boolean {
   const isCalm = (side: keyof OfBoth): boolean =>
-    Math.max(tasksMs[side], largeTasksMs[side]) <= MAX_TASK_MS &&
+    Math.max(tasksMs[side], largeTasksMs[side], editorTasksMs[side]) <= MAX_TASK_MS &&
     heapsBytes.at(-1)![side] - heapsBytes[0]![side] <= MAX_GROWTH_BYTES
   return isCalm('page') && isCalm('app') && serverShare <= MAX_SHARE
 }
@@ -88,8 +92,8 @@ async function measureOn(kind: Kind, minutes: number): Promise<Measured> {
     const page = await (
       await openPage(browser, { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' })
     ).newPage()
+    await watchLongTasks(page)
     await page.goto(url.href)
-    // The window's start is not measured here. It ends when the terminal has been loaded.
     await until('the terminal has its prompt', async () => (await terminalText(page)).includes('>'))
     const threads = await InspectedThreads.attach(/ws:\/\/\S+/.exec(app.output())![0])
     return await browse(page, await VitalSigns.watch(page, threads), nodes, minutes).finally(() => threads.close())
@@ -136,6 +140,10 @@ async function browse(page: Page, signs: VitalSigns, nodes: SandboxInfo['nodes']
   const tasksMs = { page: longest('page'), app: longest('app'), appWorking: longest('appWorking') }
   const largeTasksMs = await signs.longestTasksMs()
   await screenshot(page, 'large-value')
+  await writeLargestJson(nodes[0]!)
+  await signs.longestTasksMs()
+  await editLargestJson(page)
+  const editorTasksMs = await signs.longestTasksMs()
   return {
     scanS: scanMs / 1000,
     shownShare: user.mostShownShare,
@@ -145,6 +153,7 @@ async function browse(page: Page, signs: VitalSigns, nodes: SandboxInfo['nodes']
     heapsBytes,
     largeMs,
     largeTasksMs,
+    editorTasksMs,
   }
 }
 
@@ -158,6 +167,21 @@ async function openLargeValue(page: Page): Promise<number> {
   const shownLength = await page.evaluate(() => document.querySelector('#view-panel')!.textContent.length)
   if (shownLength > 2 ** 20) throw new Error(`The page holds ${shownLength} characters.`)
   return shownMs
+}
+
+async function writeLargestJson({ host, port }: SandboxInfo['nodes'][number]): Promise<void> {
+  const rows = Array.from({ length: 165_000 }, (_, id) => ({ id, name: `第 ${id} 个，共 700 个` }))
+  const cluster = new Cluster([{ host, port }], { slotsRefreshTimeout: 20_000 })
+  await cluster.set(JSON_KEY, JSON.stringify(rows)).finally(() => cluster.disconnect())
+}
+
+async function editLargestJson(page: Page): Promise<void> {
+  await page.getByTestId('keys-pattern').fill(JSON_KEY)
+  await page.keyboard.press('Enter')
+  await page.getByTestId('value-name').getByText(JSON_KEY).waitFor()
+  await page.getByTestId('value-edit').click()
+  await page.getByTestId('value-draft').press('Space')
+  await page.waitForTimeout(3000)
 }
 
 /** The time that each node has spent in SCAN, by its own count. */

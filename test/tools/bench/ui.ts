@@ -10,6 +10,7 @@ import { launchChromium, openPage, screenshot } from '../support/browser.ts'
 import { freePorts } from '../support/free-ports.ts'
 import { startSlotscope } from '../support/program.ts'
 import { until } from '../support/until.ts'
+import { takeLongestTaskMs, watchLongTasks } from './long-tasks.ts'
 import { median } from './redis-benchmark.ts'
 import { keepTable } from './results.ts'
 import { ToldCluster } from './told-cluster.ts'
@@ -19,9 +20,17 @@ const RENDERER = fileURLToPath(new URL('../../../out/renderer/', import.meta.url
 const NODES = 1000
 const STARTS = 5
 const UPDATES = 8
+const MAX_FIRST_PAGE_BYTES = 600_000
+const MAX_TASK_MS = 100
 /** A change is seen with the watch's next look. */
 const UPDATE_MS = 3000
 const LOOK = { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' } as const
+
+interface Start {
+  readonly usableMs: number
+  readonly taskMs: number
+  readonly files: readonly string[]
+}
 
 /** The page in a real browser: what it weighs, when it can be used, and a thousand nodes on it that go on changing. */
 export async function ui(): Promise<void> {
@@ -31,8 +40,9 @@ export async function ui(): Promise<void> {
   const cluster = await ToldCluster.start(NODES, (await freePorts(1))[0]!)
   try {
     const url = await until('a URL is printed', () => /http:\/\/127\.0\.0\.1:\d+\/#token=\S+/.exec(app.output())?.[0])
-    const interactive: number[] = []
-    for (let run = 0; run < STARTS; run++) interactive.push(await interactiveMs(browser, url))
+    const starts: Start[] = []
+    for (let run = 0; run < STARTS; run++) starts.push(await startOf(browser, url))
+    const [firstBytes, taskMs] = [gzippedBytes(starts[0]!.files), Math.max(...starts.map((start) => start.taskMs))]
     const firstPictures: number[] = []
     const bridge = await BridgePage.open(url)
     for (let run = 0; run < 3; run++) {
@@ -56,13 +66,19 @@ export async function ui(): Promise<void> {
     const slots = await updateCosts(page, cluster)
     await screenshot(page, 'thousand-slots')
     const milliseconds = (value: number): string => `${value.toFixed(0)} ms`
+    const kilobytes = (bytes: number): string => `${(bytes / 1000).toFixed(0)} KB`
     keepTable(
       'ui',
       `the page in Chromium; ${NODES} nodes told to the app as CLUSTER NODES, ${UPDATES} failures and recoveries in each view`,
       [
         ['what', 'measured'],
-        ['the whole page, gzipped', `${(pageBytes() / 1024).toFixed(0)} KB`],
-        ['from the address to a window that can be used, median', milliseconds(median(interactive))],
+        ['the first page, gzipped', kilobytes(firstBytes)],
+        ['with all that is loaded on demand', kilobytes(gzippedBytes(allFiles()))],
+        [`longest task in ${STARTS} starts`, taskMs === 0 ? '< 50 ms' : milliseconds(taskMs)],
+        [
+          'from the address to a window that can be used, median',
+          milliseconds(median(starts.map(({ usableMs }) => usableMs))),
+        ],
         [
           `first picture of ${NODES} nodes, from pressing Connect to the painted graph, median`,
           milliseconds(median(firstPictures)),
@@ -73,6 +89,8 @@ export async function ui(): Promise<void> {
         ['scripting for one update, slot map', `${slots.toFixed(1)} ms`],
       ],
     )
+    if (firstBytes > MAX_FIRST_PAGE_BYTES || taskMs > MAX_TASK_MS)
+      throw new Error(`The first page has over 600 KB, or a task of over ${MAX_TASK_MS} ms.`)
   } finally {
     await browser.close()
     await app.stop()
@@ -81,9 +99,11 @@ export async function ui(): Promise<void> {
   }
 }
 
-/** The page with all its scripts and style sheets, including those that it loads when they are first needed. */
-function pageBytes(): number {
-  const files = ['index.html', ...readdirSync(join(RENDERER, 'assets')).map((name) => join('assets', name))]
+function allFiles(): string[] {
+  return ['index.html', ...readdirSync(join(RENDERER, 'assets')).map((name) => join('assets', name))]
+}
+
+function gzippedBytes(files: readonly string[]): number {
   return files.reduce((sum, file) => sum + gzipSync(readFileSync(join(RENDERER, file))).length, 0)
 }
 
@@ -94,15 +114,19 @@ async function open(browser: Browser, url: string): Promise<Page> {
 }
 
 /** Until the connect dialog, asked for as soon as its button is there, takes typing. */
-async function interactiveMs(browser: Browser, url: string): Promise<number> {
+async function startOf(browser: Browser, url: string): Promise<Start> {
   const page = await (await openPage(browser, LOOK)).newPage()
+  const files = new Set<string>()
+  page.on('request', (request) => files.add(new URL(request.url()).pathname.slice(1) || 'index.html'))
+  await watchLongTasks(page)
   const startedAt = performance.now()
   await page.goto(url, { waitUntil: 'commit' })
   await page.getByTestId('connect').first().click()
   await page.getByTestId('connect-dialog').locator('input').first().fill('127.0.0.1:1')
-  const ms = performance.now() - startedAt
+  const usableMs = performance.now() - startedAt
+  const taskMs = await takeLongestTaskMs(page)
   await page.context().close()
-  return ms
+  return { usableMs, taskMs, files: [...files] }
 }
 
 /** In the page's own clock: from the click on Connect to the frame after which all nodes are on the canvas. */

@@ -1,4 +1,5 @@
 import type { CDPSession, Page } from 'playwright-core'
+import { takeLongestTaskMs } from '../long-tasks.ts'
 import type { InspectedThreads } from '../soak/inspected-threads.ts'
 
 export interface OfBoth {
@@ -35,23 +36,15 @@ export class VitalSigns {
     this.#threads = threads
   }
 
+  /** @param page its long tasks must be watched */
   static async watch(page: Page, threads: InspectedThreads): Promise<VitalSigns> {
     await threads.evaluate(WATCH_DELAYS)
-    await page.evaluate(() => {
-      const durations: number[] = []
-      Object.assign(window, { durations })
-      new PerformanceObserver((list) => durations.push(...list.getEntries().map(({ duration }) => duration))).observe({
-        type: 'longtask',
-      })
-    })
     return new VitalSigns(page, await page.context().newCDPSession(page), threads)
   }
 
-  /** By the clock on the wall, since the last call. The browser only tells of tasks from 50 ms on, so 0 means that there was none. */
+  /** By the clock on the wall, since the last call. */
   async longestTasksMs(): Promise<LongestTasks> {
-    const page = await this.#page.evaluate(() =>
-      Math.max(0, ...(window as unknown as { durations: number[] }).durations.splice(0)),
-    )
+    const page = await takeLongestTaskMs(this.#page)
     const take = (at: number): Promise<number> => this.#threads.evaluate(`longest.splice(${at}, 1, 0)[0]`)
     return { page, app: await take(0), appWorking: await take(1) }
   }
