@@ -25,6 +25,8 @@ export interface ClipOptions {
 const NAME_BYTES = 64 * 1024
 const REPLY_BYTES = 2 * 1024 * 1024
 export const PREVIEW_BYTES = 200
+/** Newer servers count the memory of scripts, and a full one evicts keys for what a script has left behind. */
+const MAX_GARBAGE_KB = 256
 
 /** Runs a command and shortens the long strings of its reply, each to {size, some bytes, version}. No command reads a part of a member. */
 const SCRIPT = `${LUA_VERSION}
@@ -41,7 +43,10 @@ local function clip(reply)
   left = left - #reply
   return reply
 end
-return clip(redis.pcall(unpack(ARGV, 3)))`
+local before = collectgarbage('count')
+local clipped = clip(redis.pcall(unpack(ARGV, 3)))
+if collectgarbage('count') - before > ${MAX_GARBAGE_KB} then collectgarbage() end
+return clipped`
 
 export type Clipped = Clip | undefined | readonly Clipped[]
 

@@ -1,20 +1,22 @@
 import { formatAddress } from '../../shared/address.ts'
 import { formatBytes } from '../../shared/format.ts'
+import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { memoryOf } from '../bulk/evictions.ts'
-import { WHOLE_BYTES } from '../formats/limits.ts'
 import { valueMessages } from '../messages/value.ts'
 import { copyByElements } from './copy-by-elements.ts'
 import { readHead } from './key-head.ts'
-import { type KeyLine, ValueRefusal } from './key-line.ts'
-import type { EditOutcome, KeyHead } from './value-data.ts'
+import { type KeyLine, numberOf, ValueRefusal } from './key-line.ts'
+import type { EditOutcome } from './value-data.ts'
+
+const SPARE_BYTES = 1024 * 1024
 
 /** COPY takes only one slot, and holds a server up for as long as a large key takes. Never overwrites a key. @throws ValueRefusal */
 export async function duplicate(source: KeyLine, target: KeyLine): Promise<EditOutcome> {
-  const { type, memoryBytes = WHOLE_BYTES } = await readHead(source)
+  const { type } = await readHead(source)
   if (type === 'none') return 'gone'
   const there = await readHead(target)
   if (there.type !== 'none') return 'exists'
-  await requireRoom(target, there, memoryBytes)
+  await requireRoom(source, there.node)
   const outcome = await copyByElements(source, target, valueMessages.notDuplicated)
   if (outcome !== 'done') return outcome
   const copy = await readHead(target).catch((error: unknown) => {
@@ -24,9 +26,11 @@ export async function duplicate(source: KeyLine, target: KeyLine): Promise<EditO
   return copy?.type === type ? 'done' : 'unknown'
 }
 
-/** Twice the size, since that is estimated from a sample, and the commands take memory too. @throws ValueRefusal */
-async function requireRoom({ cluster }: KeyLine, { node }: KeyHead, sizeBytes: number): Promise<void> {
-  const { freeBytes = Infinity, policy = 'noeviction' } = (await memoryOf(cluster, node)).memory ?? {}
-  if (policy !== 'noeviction' && freeBytes < 2 * sizeBytes)
+/** The usual sample can be far below a key's size, so all of it is measured. The commands take memory too. @throws ValueRefusal */
+async function requireRoom(source: KeyLine, node: NodeLabel): Promise<void> {
+  const { freeBytes, policy = 'noeviction' } = (await memoryOf(source.cluster, node)).memory ?? {}
+  if (freeBytes === undefined || policy === 'noeviction') return
+  const [usage] = await source.ask(['MEMORY', 'USAGE', source.key, 'SAMPLES', '0'])
+  if (freeBytes < 3 * (numberOf(usage) ?? Infinity) + SPARE_BYTES)
     throw new ValueRefusal(valueMessages.wouldEvict(formatAddress(node), formatBytes(freeBytes), policy))
 }

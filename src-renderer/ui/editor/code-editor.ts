@@ -54,11 +54,13 @@ export class CodeEditor {
     })
   }
 
-  /** The lines that the selection touches, at their line numbers; all without a selection. */
+  /** The lines of which a character is selected, at their line numbers; all without a selection. */
   get selectedLines(): Text {
     const { doc, selection } = this.#view.state
     if (selection.main.empty) return doc
-    const [first, last] = [doc.lineAt(selection.main.from), doc.lineAt(selection.main.to - 1)]
+    const { from, to } = selection.main
+    const [first, last] = [doc.lineAt(from === doc.lineAt(from).to ? from + 1 : from), doc.lineAt(to - 1)]
+    if (first.number > last.number) return Text.empty
     return Text.of(Array<string>(first.number).fill('')).append(doc.slice(first.from, last.to))
   }
 

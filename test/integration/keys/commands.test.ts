@@ -143,14 +143,24 @@ for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2',
 
       it('makes no duplicate for which a node would evict other keys', async () => {
         const node = cluster.nodes[2]
-        await client.set('a', 'x'.repeat(2_000_000))
+        await client.rpush('a', ...Array(6000).fill('small value'), ...Array(100).fill('x'.repeat(100_000)))
         const usedBytes = Number(/used_memory:(\d+)/.exec(await node.text('info', 'memory'))![1])
         onTestFinished(() => node.call('config', 'set', 'maxmemory', 0).then(() => undefined))
         await node.call('config', 'set', 'maxmemory-policy', 'allkeys-lru')
-        await node.call('config', 'set', 'maxmemory', usedBytes + 500_000)
+        await node.call('config', 'set', 'maxmemory', usedBytes + 8_000_000)
         const edit = { kind: 'duplicate', to: '{a}2' }
         expect((await lab.page.call('values.edit', { connectionId, key: 'a', edit })).message).toContain('might evict')
         expect(await node.call('keys', '*')).toEqual(['a'])
+      })
+
+      it('leaves no garbage of a page of long members, for which a full node would evict keys', async () => {
+        for (let at = 1; at <= 100; at++) await client.xadd('a', `${at}-0`, 'f', String(at).padEnd(100_000))
+        const scriptBytes = async () =>
+          Number(/used_memory_lua:(\d+)/.exec(await cluster.nodes[2].text('info', 'memory'))![1])
+        expect((await lab.page.value('values.members', { connectionId, key: 'a', type: 'stream' })).rows).toHaveLength(
+          100,
+        )
+        expect(await scriptBytes()).toBeLessThan(500_000)
       })
 
       it('says that the commands of a stream lack a pending entry whose message is deleted', async () => {

@@ -70,8 +70,11 @@
     }
   }
 
-  async function run(event?: Event) {
-    event?.preventDefault()
+  function runOnCtrlEnter({ key, ctrlKey, metaKey }: KeyboardEvent) {
+    if (key === 'Enter' && (ctrlKey || metaKey)) void run()
+  }
+
+  async function run() {
     const typed = runsSelection ? editor?.code.selectedLines : draft.texts[draft.mode]
     const plan = typed && (await draft.check(typed))
     if (plan === undefined) return
@@ -109,7 +112,8 @@
   })
 </script>
 
-<form class="full-column" onsubmit={run} data-testid="commands-page">
+<!-- It is no form, in which Enter in any field would run the commands. -->
+<div class="full-column" data-testid="commands-page">
   <div class="bar">
     <div class="segmented" role="group" aria-label={text.mode}>
       {#each COMMAND_MODES as mode (mode)}
@@ -124,7 +128,14 @@
       {/each}
     </div>
     <FileButton label={text.load} testId="commands-file" onchoose={([file]) => (draft.waitingFile = file)} />
-    <button type="submit" class="button primary" data-testid="commands-run" title="Ctrl+Enter" disabled={draft.isBusy}>
+    <button
+      type="button"
+      class="button primary"
+      onclick={run}
+      data-testid="commands-run"
+      title="Ctrl+Enter"
+      disabled={draft.isBusy}
+    >
       <Icon name="play" />{runsSelection ? text.runSelection : text.run}
     </button>
     {#if draft.isBusy && draft.report !== undefined}
@@ -166,6 +177,7 @@
             autocomplete="off"
             spellcheck="false"
             bind:value={draft.script[part]}
+            onkeydown={runOnCtrlEnter}
           />
         </label>
       {/each}
@@ -179,7 +191,7 @@
     <CommandResults {draft} ongoto={(line) => editor?.code.goToLine(line)} />
   </div>
   <div class="foot text-small"><DestinationLine {destination} verb={connection.readOnly ? 'reads' : 'writes'} /></div>
-</form>
+</div>
 {#if toConfirm !== undefined}
   {@const plan = toConfirm}
   <ConfirmDialog
