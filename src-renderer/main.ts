@@ -7,9 +7,11 @@ import './ui/styles/utilities.css'
 import AppRoot from './app/App.svelte'
 import { connectBridge } from './bridge/connect-bridge.ts'
 import { App } from './app/app-state.svelte.ts'
+import { ignoreRepeatedInput } from './ui/repeated-input.ts'
 
 const target = document.getElementById('app')
 if (target === null) throw new Error('index.html has no #app')
+ignoreRepeatedInput(document)
 
 // Running the modules and building the first page are two tasks, since together they take a slow machine a tenth of a second.
 setTimeout(() => mount(AppRoot, { target, props: { app: new App(connectBridge()) } }))

@@ -103,6 +103,30 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
       await picturesOf(page, 'commands-lua')
     })
 
+    it('a double click on Run, and a held Ctrl+Enter, run the lines once', async () => {
+      const runCount = async () => /cmdstat_strlen:calls=(\d+)/.exec(await at(2, 'INFO', 'commandstats'))?.[1]
+      await at(2, 'CONFIG', 'RESETSTAT')
+      await click('commands-mode-commands')
+      await press('commands-draft', 'Control+a')
+      await page.keyboard.insertText('STRLEN a')
+      await page.getByTestId('commands-run').hover()
+      for (const clickCount of [1, 2]) {
+        await page.mouse.down({ clickCount })
+        await page.mouse.up({ clickCount })
+        await shows('commands-summary', '1 of 1')
+      }
+      await click('commands-draft')
+      await page.keyboard.down('Control')
+      for (let repeat = 0; repeat < 3; repeat++) {
+        await page.keyboard.down('Enter')
+        await expect.poll(runCount, WAIT).toBe('2')
+        await shows('commands-summary', '1 of 1')
+      }
+      await page.keyboard.up('Enter')
+      await page.keyboard.up('Control')
+      expect(await runCount()).toBe('2')
+    })
+
     it('a file of commands goes from the import to the editor, and an export is downloaded', async () => {
       await click('keys-page-bulk')
       await page.locator('#view-panel input[type=file]').setInputFiles({

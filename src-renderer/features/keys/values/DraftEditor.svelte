@@ -55,11 +55,6 @@
     if (!isShown) values.tellOfFailure(key.address, answer)
   }
 
-  /** The second half of a double click would replace a rival that the user hasn't seen yet. */
-  function saveOnClick(event: MouseEvent) {
-    if (event.detail <= 1) void save()
-  }
-
   async function load(file: File | undefined) {
     if (file === undefined) return
     if (file.size > MAX_EDITED_BYTES) return void (result = { outcome: 'refused', message: words.tooLongToEdit })
@@ -145,7 +140,13 @@
     >
       {words.discard}
     </button>
-    <button type="button" class="button primary" disabled={!canSave} data-testid="value-save" onclick={saveOnClick}>
+    <button
+      type="button"
+      class="button primary"
+      disabled={!canSave}
+      data-testid="value-save"
+      onclick={() => void save()}
+    >
       {rival ? words.replace : words.save}
     </button>
   </div>
