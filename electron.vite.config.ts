@@ -204,7 +204,12 @@ export default defineConfig({
       chunkSizeWarningLimit: 2000,
       // A small asset as a data: URL would need a wider Content-Security-Policy.
       assetsInlineLimit: 0,
-      rolldownOptions: { input: { index: at('src-renderer/index.html') }, checks: { bundlerTimings: false } },
+      rolldownOptions: {
+        input: { index: at('src-renderer/index.html') },
+        checks: { bundlerTimings: false },
+        // One chunk keeps the styles of the first page in the order of their imports.
+        output: { codeSplitting: { groups: [{ name: 'page', tags: ['$initial'] }] } },
+      },
     },
   },
 })

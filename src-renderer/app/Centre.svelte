@@ -1,13 +1,13 @@
 <script lang="ts">
   import Icon from '../ui/Icon.svelte'
+  import type { Component } from 'svelte'
   import { getApp } from './app-state.svelte.ts'
   import Navigation from './Navigation.svelte'
   import HealthView from '../features/doctor/HealthView.svelte'
   import LessonsView from '../features/learn/LessonsView.svelte'
   import Inspector from '../features/topology/inspector/Inspector.svelte'
   import ChangeStrip from '../features/change/ChangeStrip.svelte'
-  import DeployView from '../features/deploy/DeployView.svelte'
-  import DrillsView from '../features/drills/DrillsView.svelte'
+  import EmptyState from '../ui/EmptyState.svelte'
   import DrillStrip from '../features/drills/DrillStrip.svelte'
   import EvidenceView from '../features/evidence/EvidenceView.svelte'
   import MetricsView from '../features/metrics/MetricsView.svelte'
@@ -41,6 +41,15 @@
     else app.selection.clear()
   }
 </script>
+
+<!-- Views that few visits need stay out of the first page. -->
+{#snippet onDemand(loading: Promise<{ default: Component }>)}
+  {#await loading then { default: View }}
+    <View />
+  {:catch error}
+    <EmptyState icon="alert" title={text.notLoaded} hint={String(error)} />
+  {/await}
+{/snippet}
 
 <header>
   <Navigation />
@@ -88,9 +97,9 @@
     {:else if layout.view === 'lookup'}
       <LabView />
     {:else if layout.view === 'deploy'}
-      <DeployView />
+      {@render onDemand(import('../features/deploy/DeployView.svelte'))}
     {:else if layout.view === 'drills'}
-      <DrillsView />
+      {@render onDemand(import('../features/drills/DrillsView.svelte'))}
     {:else if layout.view === 'lessons'}
       <LessonsView />
     {:else if app.loaded && app.connections.selected === undefined}

@@ -102,6 +102,7 @@ export const en = {
     resize: (what: string) => `Resize: ${what}`,
   },
   top: {
+    notLoaded: 'This view could not be loaded. Reload the page.',
     theme: (name: string) => `Theme: ${name}`,
     themes: { system: 'System', light: 'Light', dark: 'Dark' },
     language: 'Language: English. Switch to 中文',

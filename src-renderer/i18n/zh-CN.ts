@@ -99,6 +99,7 @@ export const zhCN: Messages = {
     resize: (what) => `调整大小：${what}`,
   },
   top: {
+    notLoaded: '无法加载此视图。请重新加载页面。',
     theme: (name) => `主题：${name}`,
     themes: { system: '跟随系统', light: '浅色', dark: '深色' },
     language: '语言：中文。切换到 English',
