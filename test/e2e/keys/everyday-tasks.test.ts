@@ -173,7 +173,7 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
       )
       await click('commands-keys')
       await type('[data-testid=commands-keys]', 'user:1')
-      await press('Enter')
+      await press('Control+Enter')
       await shows('commands-result', 'User 1 1@example.com')
       expect(actionCount).toBe(6)
     })

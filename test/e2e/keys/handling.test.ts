@@ -45,7 +45,7 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
       await click('keys-page-browse')
       await page.getByTestId('keys-pattern').fill(name)
       await page.keyboard.press('Enter')
-      await shows('value-name', name)
+      await page.getByTestId('value-name').getByText(name, { exact: true }).waitFor(WAIT)
     }
 
     async function answer(fields: Record<string, string> = {}) {
