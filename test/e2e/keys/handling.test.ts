@@ -213,6 +213,8 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
       await press('stream-trim')
       await page.getByTestId('value-dialog').locator('[name=threshold]').fill('1')
       await shows('trim-note', '4 of the 5')
+      expect(await page.getByTestId('value-dialog-submit').isDisabled()).toBe(true)
+      await page.getByTestId('stream-typed-name').fill('shop')
       await picturesOf(page, 'stream-trim')
       await answer()
       expect(await shop.client.xlen('events')).toBe(1)

@@ -16,6 +16,7 @@
   import { formatCount } from '../../../../src-main/shared/format.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import Failure from '../../../ui/Failure.svelte'
+  import TypedName from '../../../ui/TypedName.svelte'
   import EditDialog from './EditDialog.svelte'
   import { timeOfEntry } from './member-form.ts'
   import { Latest, type OpenKey } from './open-key.svelte.ts'
@@ -25,13 +26,16 @@
   const ID = String.raw`\d{1,20}(-\d{1,20})?`
   const RECOUNT_MS = 1000
   const i18n = getLanguage()
-  const { bridge } = getValues().around
+  const { bridge, connections } = getValues().around
   const words = $derived(i18n.messages.values)
   const { title, lead, action: label } = $derived(words.streams[action.kind])
   let name = $state('')
   let id = $state(untrack(() => (action.kind === 'moveGroup' ? '' : '$')))
   let by = $state<'MAXLEN' | 'MINID'>('MAXLEN')
   let threshold = $state('')
+  const isGrave = $derived(['trim', 'destroyGroup', 'moveGroup'].includes(action.kind))
+  const connection = $derived(connections.list.find((each) => each.connectionId === open.address.connectionId))
+  let isNamed = $state(false)
   // What would be lost is counted anew, since the stream may have been opened long ago.
   const [head, groups] = [new Latest<KeyHead>(), new Latest<StreamGroups>()]
   const length = $derived(head.value?.length)
@@ -39,6 +43,7 @@
     groups.value?.groups.find((each) => 'group' in action && each.name === action.group)?.pendingCount,
   )
   const counted = $derived(action.kind === 'trim' ? head : action.kind === 'destroyGroup' ? groups : undefined)
+  const isCounted = $derived(counted === undefined || (counted.value !== undefined && counted.failure === undefined))
   const trimNote = $derived.by(() => {
     if (by === 'MINID') return timeOfEntry(threshold)
     if (length === undefined || !/^\d+$/.test(threshold)) return undefined
@@ -71,8 +76,8 @@
   {title}
   {lead}
   action={label}
-  isGrave={['trim', 'destroyGroup', 'moveGroup'].includes(action.kind)}
-  isReady={counted === undefined || (counted.value !== undefined && counted.failure === undefined)}
+  {isGrave}
+  isReady={isCounted && (isNamed || !isGrave)}
   run={() => open.edit(editOf())}
   {onclose}
 >
@@ -127,4 +132,7 @@
     <p class="value-faint" role="status" data-testid="trim-note">{trimNote ?? '\u00a0'}</p>
   {/if}
   {#if counted?.failure}<Failure failure={counted.failure} />{/if}
+  {#if isGrave && connection !== undefined}
+    <TypedName {connection} testId="stream-typed-name" onjudged={(isRight) => (isNamed = isRight)} />
+  {/if}
 </EditDialog>
