@@ -1,13 +1,14 @@
 import type { AppRequest } from '../../src-main/contract/app.ts'
 import type { App } from './app-state.svelte.ts'
 import { startTour } from '../features/learn/tour-actions.ts'
+import { startSandbox } from '../features/sandbox/sandbox-actions.ts'
 
 /** Does what the desktop around the page asks for: its menu, links and files that were opened with the app. */
 export function runRequest(request: AppRequest, app: App): void {
   const { layout, connections } = app
   switch (request.kind) {
     case 'start-sandbox':
-      return void app.startSandbox()
+      return void startSandbox(app)
     case 'connect':
       return layout.openConnect()
     case 'exchange':

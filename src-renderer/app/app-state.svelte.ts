@@ -1,17 +1,8 @@
 import { createContext } from 'svelte'
-import type { CallArgument } from '../../src-main/contract/contract.ts'
 import type { LiveDiagnosis, NodeMark } from '../../src-main/contract/doctor.ts'
 import type { ErrorCode } from '../../src-main/contract/errors.ts'
-import type {
-  AppInfo,
-  ConnectionInfo,
-  Fault,
-  NodeAddress,
-  SandboxInfo,
-  TopologyNode,
-} from '../../src-main/contract/model.ts'
+import type { AppInfo, ConnectionInfo, SandboxInfo, TopologyNode } from '../../src-main/contract/model.ts'
 import type { Bridge, LinkStatus } from '../bridge.ts'
-import { type NodeAction, replicasEach } from '../features/sandbox/node-actions.ts'
 import { asPast } from '../features/topology/past-picture.ts'
 import { AdviceBoard } from '../features/topology/inspector/advice-board.svelte.ts'
 import { Bulk } from '../features/keys/bulk/bulk.svelte.ts'
@@ -231,100 +222,6 @@ export class App {
     return selectedId === undefined || this.timeLine.pictureOf(selectedId) !== undefined
       ? undefined
       : this.sandboxes.ofConnection(selectedId)
-  }
-
-  /** @returns whether it started; `sandboxes.failure` says why not */
-  async startSandbox(options: CallArgument<'sandbox.up'> = {}): Promise<boolean> {
-    const started = await this.sandboxes.start(options)
-    if (started === undefined) {
-      // The start view and the start dialog show the failure themselves. Everywhere else it needs a notice.
-      if (
-        this.sandboxes.failure !== undefined &&
-        this.connections.selected !== undefined &&
-        this.layout.dialog !== 'start'
-      )
-        this.notices.fail(this.sandboxes.failure)
-      return false
-    }
-    await this.#showSandbox(started)
-    return true
-  }
-
-  /** Starts a stopped sandbox again with the data it had. */
-  async startAgain(sandboxId: string): Promise<void> {
-    const result = await this.sandboxes.startAgain(sandboxId)
-    if (result.ok) await this.#showSandbox(result.value)
-    else this.notices.fail(result)
-  }
-
-  /** Connects to a sandbox that runs in a shell and shows it. */
-  async connectSandbox(sandboxId: string): Promise<void> {
-    const result = await this.sandboxes.connect(sandboxId)
-    if (!result.ok) return this.notices.fail(result)
-    await Promise.all([this.sandboxes.refresh(), this.connections.refresh()])
-    await this.showConnection(result.value.connectionId)
-  }
-
-  /** Starts a further shard for a sandbox's cluster, and opens the plan by which it joins and gets its share of slots. */
-  async growSandbox(sandboxId: string): Promise<void> {
-    const sandbox = this.sandboxes.list.find((each) => each.sandboxId === sandboxId)
-    if (sandbox === undefined) return
-    const replicas = replicasEach(sandbox.nodes)
-    await this.#proposeWithNodes(sandbox, replicas + 1, (nodes) => ({ kind: 'grow', nodes, replicas }))
-  }
-
-  /** Starts a node for a sandbox's cluster, and opens the plan by which it becomes a replica of this primary. */
-  async addSandboxReplica(sandboxId: string, primaryId: string): Promise<void> {
-    const sandbox = this.sandboxes.list.find((each) => each.sandboxId === sandboxId)
-    if (sandbox !== undefined)
-      await this.#proposeWithNodes(sandbox, 1, ([node]) => ({ kind: 'add-node', ...node!, asReplica: true, primaryId }))
-  }
-
-  /** Stops, starts or freezes a node of a sandbox, or removes one that is no member. `nodeActions` says what is possible. */
-  async actOnSandboxNode(sandboxId: string, port: number, action: NodeAction): Promise<void> {
-    const result = await this.sandboxes.actOnNode(sandboxId, port, action)
-    if (!result.ok) this.notices.fail(result)
-  }
-
-  async causeFaults(sandboxId: string, faults: readonly Fault[]): Promise<void> {
-    for (const fault of faults) {
-      const result = await this.sandboxes.cause(sandboxId, fault)
-      if (!result.ok) return this.notices.fail(result)
-    }
-  }
-
-  async #proposeWithNodes(
-    { sandboxId, connectionId }: SandboxInfo,
-    count: number,
-    wantedFor: (nodes: NodeAddress[]) => WantedChange,
-  ): Promise<void> {
-    if (this.sandboxes.growing !== undefined) return
-    if (connectionId === undefined) await this.connectSandbox(sandboxId)
-    else if (this.connections.selectedId !== connectionId) await this.showConnection(connectionId)
-    if (this.sandboxes.ofConnection(this.connections.selectedId ?? '')?.sandboxId !== sandboxId) return
-    const started = await this.sandboxes.grow(sandboxId, count)
-    if (started.ok) this.proposeChange(wantedFor([...started.value]))
-    else this.notices.fail(started)
-  }
-
-  async removeSandbox(sandboxId: string): Promise<void> {
-    const result = await this.sandboxes.remove(sandboxId)
-    if (!result.ok) this.notices.fail(result)
-    await this.sandboxes.refresh()
-  }
-
-  async #showSandbox(started: SandboxInfo): Promise<void> {
-    await Promise.all([this.sandboxes.refresh(), this.connections.refresh()])
-    const connectionId =
-      this.sandboxes.list.find((sandbox) => sandbox.sandboxId === started.sandboxId)?.connectionId ??
-      started.connectionId
-    if (connectionId !== undefined) await this.showConnection(connectionId)
-  }
-
-  async stopSandbox(sandboxId: string): Promise<void> {
-    const result = await this.sandboxes.stop(sandboxId)
-    if (!result.ok) this.notices.fail(result)
-    await Promise.all([this.sandboxes.refresh(), this.connections.refresh()])
   }
 
   /** Asks first if it would interrupt a change. */

@@ -10,6 +10,7 @@ import { drillCommands, drillStepCommands } from './drill-commands.ts'
 import { dataCommands, homeCommands, tourCommands } from './home-commands.ts'
 import { lessonCommands, stepCommands } from './lesson-commands.ts'
 import { lookUpKey, TERMINAL_KEYS, viewKeys } from './shortcuts.ts'
+import { startSandbox } from '../../features/sandbox/sandbox-actions.ts'
 
 /** The commands that are possible right now, the most useful first. */
 export function paletteCommands(app: App): PaletteCommand[] {
@@ -33,7 +34,7 @@ export function paletteCommands(app: App): PaletteCommand[] {
 function clusterCommands(app: App): PaletteCommand[] {
   const text = app.messages.palette
   const commands: PaletteCommand[] = [
-    { name: text.startSandbox, icon: 'play', run: () => void app.startSandbox() },
+    { name: text.startSandbox, icon: 'play', run: () => void startSandbox(app) },
     { name: text.startOptions, icon: 'options', run: () => (app.layout.dialog = 'start') },
     { name: text.connect, icon: 'plug', run: () => app.layout.openConnect() },
     { name: app.messages.saved.exchange, icon: 'exchange', run: () => (app.layout.dialog = 'exchange') },

@@ -7,6 +7,7 @@
   import RailTools from './RailTools.svelte'
   import SavedItem from './SavedItem.svelte'
   import SandboxItem from './SandboxItem.svelte'
+  import { startSandbox } from '../../features/sandbox/sandbox-actions.ts'
 
   const app = getApp()
   const text = $derived(app.messages.rail)
@@ -85,7 +86,7 @@
         class="button"
         data-testid="rail-start-sandbox"
         disabled={app.sandboxes.starting}
-        onclick={() => void app.startSandbox()}
+        onclick={() => void startSandbox(app)}
       >
         <Icon name="play" size={14} />{text.start}
       </button>

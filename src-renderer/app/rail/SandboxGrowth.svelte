@@ -2,6 +2,7 @@
   import type { SandboxInfo } from '../../../src-main/contract/model.ts'
   import Icon from '../../ui/Icon.svelte'
   import { getApp } from '../app-state.svelte.ts'
+  import { actOnSandboxNode, growSandbox } from '../../features/sandbox/sandbox-actions.ts'
 
   const { sandbox }: { sandbox: SandboxInfo } = $props()
   const app = getApp()
@@ -13,7 +14,7 @@
 
   async function removeIdle() {
     removing = true
-    for (const { port } of idle) await app.actOnSandboxNode(sandbox.sandboxId, port, 'remove')
+    for (const { port } of idle) await actOnSandboxNode(app, sandbox.sandboxId, port, 'remove')
     removing = false
   }
 </script>
@@ -25,7 +26,7 @@
     data-testid="add-shard"
     disabled={isGrowing || removing || app.connections.selected?.readOnly === true}
     title={text.addShardHint}
-    onclick={() => void app.growSandbox(sandbox.sandboxId)}
+    onclick={() => void growSandbox(app, sandbox.sandboxId)}
   >
     <Icon name="plus" size={14} />{isGrowing ? text.starting : text.addShard}
   </button>

@@ -7,6 +7,7 @@
   import RailEntry from './RailEntry.svelte'
   import SandboxGrowth from './SandboxGrowth.svelte'
   import { connectionMark, sandboxMark } from './rail-marks.ts'
+  import { connectSandbox, removeSandbox, startAgain, stopSandbox } from '../../features/sandbox/sandbox-actions.ts'
 
   const { sandbox }: { sandbox: SandboxInfo } = $props()
   const app = getApp()
@@ -47,7 +48,7 @@
   async function select() {
     if (connection !== undefined) return app.showConnection(connection.connectionId)
     starting = true
-    await (isKept ? app.startAgain(sandbox.sandboxId) : app.connectSandbox(sandbox.sandboxId))
+    await (isKept ? startAgain(app, sandbox.sandboxId) : connectSandbox(app, sandbox.sandboxId))
     starting = false
   }
 </script>
@@ -85,7 +86,7 @@
     grave
     testId="sandbox-remove"
     onclose={() => (asking = false)}
-    onconfirm={() => void app.removeSandbox(sandbox.sandboxId)}
+    onconfirm={() => void removeSandbox(app, sandbox.sandboxId)}
   />
 {:else if asking}
   <ConfirmDialog
@@ -95,6 +96,6 @@
     grave={!sandbox.keepsData}
     testId="sandbox-stop"
     onclose={() => (asking = false)}
-    onconfirm={() => void app.stopSandbox(sandbox.sandboxId)}
+    onconfirm={() => void stopSandbox(app, sandbox.sandboxId)}
   />
 {/if}

@@ -8,6 +8,7 @@ import type { App } from '../../app/app-state.svelte.ts'
 import type { PaletteCommand } from '../../app/palette/palette-command.ts'
 import { showFindings } from '../doctor/show-findings.ts'
 import { ACTION_ICONS } from './action-icons.ts'
+import { actOnSandboxNode, addSandboxReplica, causeFaults, growSandbox } from '../sandbox/sandbox-actions.ts'
 
 /** The selected cluster as it is now. Nothing can be changed while it is silent or while the page shows its past. */
 export function sceneIn(app: App): Scene | undefined {
@@ -41,7 +42,7 @@ export function run(act: Act, app: App, title: string): void {
     case 'sandbox':
       return actOnNode(act, app)
     case 'faults':
-      return causeFaults(act, app)
+      return askAndCauseFaults(act, app)
     case 'ask-fault':
       return app.layout.askFault(act)
     case 'check':
@@ -110,8 +111,8 @@ function askForAddress(joining: Joining, app: App, title: string): void {
 }
 
 function startNodes({ starter }: Joining, app: App): void {
-  if (starter?.primaryId !== undefined) void app.addSandboxReplica(starter.sandboxId, starter.primaryId)
-  else if (starter !== undefined) void app.growSandbox(starter.sandboxId)
+  if (starter?.primaryId !== undefined) void addSandboxReplica(app, starter.sandboxId, starter.primaryId)
+  else if (starter !== undefined) void growSandbox(app, starter.sandboxId)
 }
 
 /** The servers that a text names; undefined if it is something else. */
@@ -128,7 +129,7 @@ function talkTo({ node, command }: Extract<Act, { do: 'terminal' }>, app: App): 
 }
 
 function actOnNode({ sandboxId, port, action }: Extract<Act, { do: 'sandbox' }>, app: App): void {
-  const run = (): void => void app.actOnSandboxNode(sandboxId, port, action)
+  const run = (): void => void actOnSandboxNode(app, sandboxId, port, action)
   if (action !== 'kill' || !killLosesKeys(sandboxId, app)) return run()
   const text = app.messages.nodeActions[action]
   app.layout.confirm({
@@ -139,8 +140,8 @@ function actOnNode({ sandboxId, port, action }: Extract<Act, { do: 'sandbox' }>,
   })
 }
 
-function causeFaults({ sandboxId, faults }: Extract<Act, { do: 'faults' }>, app: App): void {
-  const run = (): void => void app.causeFaults(sandboxId, faults)
+function askAndCauseFaults({ sandboxId, faults }: Extract<Act, { do: 'faults' }>, app: App): void {
+  const run = (): void => void causeFaults(app, sandboxId, faults)
   const grave = faults.find(
     ({ kind }) => kind === 'restart-empty' || (kind === 'kill' && killLosesKeys(sandboxId, app)),
   )

@@ -3,6 +3,7 @@
   import EmptyState from '../../ui/EmptyState.svelte'
   import Failure from '../../ui/Failure.svelte'
   import { getApp } from '../../app/app-state.svelte.ts'
+  import { startSandbox } from '../sandbox/sandbox-actions.ts'
 
   const { why }: { why: Exclude<BusAccess, 'built-in'> | 'no-connection' } = $props()
   const app = getApp()
@@ -24,7 +25,7 @@
       class="button"
       data-testid="gossip-start-sandbox"
       disabled={app.sandboxes.starting}
-      onclick={() => app.startSandbox()}
+      onclick={() => startSandbox(app)}
     >
       {text.start}
     </button>

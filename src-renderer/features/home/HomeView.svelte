@@ -8,6 +8,7 @@
   import { startTour } from '../learn/tour-actions.ts'
   import ConnectionCard from './ConnectionCard.svelte'
   import RestingCard from './RestingCard.svelte'
+  import { connectSandbox, startAgain, startSandbox } from '../sandbox/sandbox-actions.ts'
 
   const app = getApp()
   const text = $derived(app.messages.home)
@@ -61,7 +62,7 @@
     {:else if app.loaded && !sandboxes.starting}
       <div class="none flex-row flex-wrap">
         <p>{text.none}</p>
-        <button type="button" class="button primary" onclick={() => void app.startSandbox()}>
+        <button type="button" class="button primary" onclick={() => void startSandbox(app)}>
           <Icon name="play" size={14} />{app.messages.start.button}
         </button>
         <button type="button" class="button" onclick={() => app.layout.openConnect()}>
@@ -81,14 +82,14 @@
                 {name}
                 note={text.stoppedSandbox}
                 action={app.messages.start.submit}
-                open={() => app.startAgain(sandboxId)}
+                open={() => startAgain(app, sandboxId)}
               />
             {:else}
               <RestingCard
                 {name}
                 note={text.shellSandbox}
                 action={text.open}
-                open={() => app.connectSandbox(sandboxId)}
+                open={() => connectSandbox(app, sandboxId)}
               />
             {/if}
           {/each}

@@ -10,6 +10,7 @@
   import NamesForSlot from './NamesForSlot.svelte'
   import RedirectLab from './RedirectLab.svelte'
   import TagSkewView from './TagSkewView.svelte'
+  import { startSandbox } from '../sandbox/sandbox-actions.ts'
 
   const app = getApp()
   const text = $derived(app.messages.lab)
@@ -24,7 +25,7 @@
 </script>
 
 {#snippet start()}
-  <button type="button" class="button" disabled={app.sandboxes.starting} onclick={() => void app.startSandbox()}>
+  <button type="button" class="button" disabled={app.sandboxes.starting} onclick={() => void startSandbox(app)}>
     <Icon name="play" size={14} />{app.messages.rail.start}
   </button>
 {/snippet}

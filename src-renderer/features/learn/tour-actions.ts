@@ -3,6 +3,7 @@ import { mayWrite } from './lessons/lessons.ts'
 import { TOUR_KEY, TOUR_SLOT, TOUR_STEPS, type TourStep, wrongNodeIn } from './tour.ts'
 import type { App } from '../../app/app-state.svelte.ts'
 import { typeInOneTerminal } from './trial-actions.ts'
+import { startSandbox } from '../sandbox/sandbox-actions.ts'
 
 /** Starts the tour on a sandbox that is fit for it, or else on a new one. */
 export async function startTour(app: App): Promise<void> {
@@ -11,7 +12,7 @@ export async function startTour(app: App): Promise<void> {
     (connection) => connection !== undefined && isFit(connection, app),
   )
   const known = new Set(sandboxes.list.map(({ sandboxId }) => sandboxId))
-  if (fit === undefined && !(await app.startSandbox())) return
+  if (fit === undefined && !(await startSandbox(app))) return
   // Not the selected connection: the user may have chosen another while the sandbox started.
   const connectionId =
     fit?.connectionId ??

@@ -3,6 +3,7 @@ import { isLesson, mayWrite, needsSandbox } from './lessons/lessons.ts'
 import type { StepAction } from './trial-step.ts'
 import { type App, CLEAR_LINE } from '../../app/app-state.svelte.ts'
 import type { Sight } from './trials.svelte.ts'
+import { actOnSandboxNode, growSandbox } from '../sandbox/sandbox-actions.ts'
 
 /* Connects the trial that is under way with the rest of the window. */
 
@@ -86,10 +87,10 @@ async function act(action: StepAction, connectionId: string, app: App): Promise<
     case 'plan':
       return app.proposeChange(action.wanted)
     case 'grow':
-      return app.growSandbox(sandbox.sandboxId)
+      return growSandbox(app, sandbox.sandboxId)
     case 'kill':
     case 'restart':
-      return app.actOnSandboxNode(sandbox.sandboxId, action.port, action.kind)
+      return actOnSandboxNode(app, sandbox.sandboxId, action.port, action.kind)
     case 'check': {
       await app.checks.run(connectionId, app.topology)
       const result = app.checks.of(connectionId)?.result

@@ -6,6 +6,7 @@ import { stepsOf, type TrialId } from './trials.ts'
 import type { App } from '../../app/app-state.svelte.ts'
 import { showTrial, sightOf } from './trial-actions.ts'
 import type { Trial } from './trials.svelte.ts'
+import { startSandbox } from '../sandbox/sandbox-actions.ts'
 
 /* Finds the nodes for a trial or a lesson, and starts it there. */
 
@@ -65,7 +66,7 @@ function offerSandbox(id: LessonId, lead: string, app: App): void {
 }
 
 async function startInNewSandbox(id: LessonId, app: App): Promise<void> {
-  if (!(await app.startSandbox(id === 'byHand' ? { mode: 'empty' } : {}))) return
+  if (!(await startSandbox(app, id === 'byHand' ? { mode: 'empty' } : {}))) return
   // Otherwise the start dialog would open with the lesson's options.
   app.sandboxes.wanted = {}
   await startLesson(id, app)

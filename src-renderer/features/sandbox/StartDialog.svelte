@@ -3,6 +3,7 @@
   import Failure from '../../ui/Failure.svelte'
   import Dialog from '../../ui/Dialog.svelte'
   import { getApp } from '../../app/app-state.svelte.ts'
+  import { startSandbox } from './sandbox-actions.ts'
 
   const { onclose }: { onclose: () => void } = $props()
   const app = getApp()
@@ -56,7 +57,7 @@
 
   /** Closes the dialog only if the start succeeds. Otherwise it shows the reason. */
   async function start(options: CallArgument<'sandbox.up'>) {
-    if (await app.startSandbox(options)) {
+    if (await startSandbox(app, options)) {
       app.sandboxes.wanted = {}
       onclose()
     }

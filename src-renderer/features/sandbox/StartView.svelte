@@ -6,6 +6,7 @@
   import LessonList from '../topology/inspector/LessonList.svelte'
   import RingPicture from './RingPicture.svelte'
   import StartProgress from './StartProgress.svelte'
+  import { startSandbox } from './sandbox-actions.ts'
 
   const app = getApp()
   const text = $derived(app.messages.start)
@@ -26,7 +27,7 @@
             type="button"
             class="button primary large"
             data-testid="start-sandbox"
-            onclick={() => void app.startSandbox(sandboxes.failure === undefined ? {} : sandboxes.wanted)}
+            onclick={() => void startSandbox(app, sandboxes.failure === undefined ? {} : sandboxes.wanted)}
           >
             <Icon name="play" />{sandboxes.failure === undefined ? text.button : text.again}
           </button>

@@ -4,6 +4,7 @@
   import Dialog from '../../../ui/Dialog.svelte'
   import { faultText } from './fault-words.ts'
   import { getApp } from '../../../app/app-state.svelte.ts'
+  import { causeFaults } from '../sandbox-actions.ts'
 
   /* The dialog around the fields of a fault. It says in a sentence what they add up to. */
   interface Props {
@@ -20,7 +21,7 @@
   function submit(event: SubmitEvent) {
     event.preventDefault()
     if (typeof fault === 'string') return
-    void app.causeFaults(sandboxId, [fault])
+    void causeFaults(app, sandboxId, [fault])
     app.layout.closeDialog()
   }
 </script>
