@@ -119,6 +119,17 @@ describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real brows
     await context.close()
   })
 
+  it('is told if a view cannot be loaded', async () => {
+    const context = await fetchThroughNode(await workbench.browser.newContext())
+    const other = await context.newPage()
+    await other.route(/DeployView/, (route) => route.abort())
+    await other.goto(workbench.url)
+    await showView(other, 'deploy')
+    await other.getByText('This view could not be loaded. Reload the page.').waitFor()
+    await screenshot(other, 'view-not-loaded')
+    await context.close()
+  })
+
   it('reaches the cluster panel and the read-only mark in a small window', async () => {
     await page.setViewportSize({ width: 1024, height: 700 })
     await page.getByTestId('inspector-toggle').click()

@@ -51,8 +51,9 @@ async function takePicture(
 async function refuseLocalPaths(page: Page): Promise<void> {
   const fields = await page.locator('input, textarea').evaluateAll((all) => all.map((field) => field.value))
   const shown = [await page.locator('body').innerText(), ...fields].join('\n')
-  const path = [ROOT, homedir(), tmpdir()].find((folder) => shown.includes(`${folder}/`))
-  if (path !== undefined) throw new Error(`The page shows a path of this machine: ${path}`)
+  const folders = [ROOT, homedir(), tmpdir()]
+  const line = shown.split('\n').find((each) => folders.some((folder) => each.includes(`${folder}/`)))
+  if (line !== undefined) throw new Error(`The page shows a path of this machine: ${line}`)
 }
 
 /** WebP is a third of the size of Playwright's PNG. */

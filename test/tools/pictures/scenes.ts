@@ -1,4 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { Cluster } from 'ioredis'
 import type { Page } from 'playwright-core'
 import { connectTo, showDock, type } from '../../e2e/workbench.ts'
@@ -172,7 +174,16 @@ async function startKubernetes(afterScene: AsyncDisposableStack): Promise<Record
   await lab.start()
   await lab.addCluster('orders')
   await lab.fill('orders', 500)
-  return lab.env
+  writeDefaultKubeconfig(lab.folder)
+  return { ...lab.env, KUBECONFIG: '' }
+}
+
+/** The page would show the paths in KUBECONFIG, so the lab's files become one in the usual place. */
+function writeDefaultKubeconfig(home: string): void {
+  const read = (name: string): object =>
+    JSON.parse(readFileSync(join(home, name), 'utf8').replace(/"(ca\.crt|\.\/plugin)"/g, '"../$1"'))
+  mkdirSync(join(home, '.kube'), { recursive: true })
+  writeFileSync(join(home, '.kube/config'), JSON.stringify({ ...read('users'), ...read('contexts') }))
 }
 
 async function showPod(page: Page): Promise<void> {
