@@ -37,11 +37,20 @@ export async function resetSlowLog(asker: Asker): Promise<ActionOutcome | undefi
   return after && (after.some((id) => id <= newestId) ? 'remains' : 'done')
 }
 
-/** Ids begin anew after a restart, and an address is used again, so both must match. */
+/**
+ * Ids begin anew after a restart, and an address is used again, so both must match. Kvrocks kills what matches either, and
+ * lists no single client, so the whole list is read before and after.
+ */
 export async function killClient(asker: Asker, id: Bytes, address: Bytes): Promise<ActionOutcome | undefined> {
+  const isListed = async (): Promise<boolean | undefined> => {
+    const list = await asker.ask('CLIENT', 'LIST')
+    return list && `\n${replyBytes(list)}`.includes(`\nid=${id} addr=${address} `)
+  }
+  const wasListed = await isListed()
+  if (wasListed !== true) return wasListed === false ? 'gone' : undefined
   const killed = await asker.ask('CLIENT', 'KILL', 'ID', id, 'ADDR', address)
   if (killed === undefined) return undefined
   if (numberOf(killed) === 0) return 'gone'
-  const listed = await asker.ask('CLIENT', 'LIST', 'ID', id)
-  return listed && (replyBytes(listed) === '' ? 'done' : 'remains')
+  const remains = await isListed()
+  return remains === undefined ? undefined : remains ? 'remains' : 'done'
 }

@@ -76,13 +76,13 @@
   {columns}
   sortedBy="time"
 >
-  {#snippet tools({ nodeCount }, node)}
+  {#snippet tools({ answers, nodeCount }, node)}
     <Term term="slow-log" text={app.messages.figures.pages.slow} />
     {#if !connection.readOnly}<button
         type="button"
         class="button"
         data-testid="figures-reset"
-        onclick={() => askToReset(node, nodeCount)}
+        onclick={() => askToReset(nodeCount === 1 ? (node ?? answers[0]?.node) : node, nodeCount)}
       >
         {text.reset}…
       </button>{/if}

@@ -62,6 +62,17 @@ describe.skipIf(!IS_FULL || isMissing(KVROCKS, WHAT) || isKindMissing('valkey-9'
 
   it('shows and edits a JSON document', () => expectJsonEditing(lab.page, kvrocksId, client))
 
+  it('kills a client only if its id and its address match', async () => {
+    const other = new Redis({ port, protocol: 2, retryStrategy: () => null }).on('error', () => undefined)
+    onTestFinished(() => other.disconnect())
+    const [, clientId, clientAddress] = /id=(\d+) addr=(\S+)/.exec(await other.call('CLIENT', 'INFO'))
+    const kill = async (address: string) => {
+      const asked = { connectionId: kvrocksId, node: { host: '127.0.0.1', port }, clientId, clientAddress: address }
+      return (await lab.page.value('figures.killClient', asked)).answers[0].value
+    }
+    expect([await kill('127.0.0.1:1'), await other.ping(), await kill(clientAddress)]).toEqual(['gone', 'PONG', 'done'])
+  })
+
   it('is no target of a copy or an import', async () => {
     await Promise.all([valkey.call('set', 'h', 'new'), client.hset('h', 'f', 'old')])
     await expect(copy(valkeyId, kvrocksId)).rejects.toThrow('not copied or imported')
