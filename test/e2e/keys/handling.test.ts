@@ -250,6 +250,7 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
       await open('jobs')
       await open('job')
       expect(await page.getByTestId('row-draft').inputValue()).toBe('mine')
+      expect(await page.locator(':focus').getAttribute('data-testid')).toBe('keys-pattern')
       await shop.client.hset('job', 'state', 'theirs')
       await Promise.all([0, 1, 2].map((index) => at(index, 'client', 'pause', 60_000, 'write')))
       await press('row-draft')

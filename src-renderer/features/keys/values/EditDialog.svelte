@@ -51,6 +51,7 @@
   async function submit(event: SubmitEvent) {
     event.preventDefault()
     isBusy = true
+    result = undefined
     const [ownTitle, answer] = [title, await run()]
     isBusy = false
     result = answer

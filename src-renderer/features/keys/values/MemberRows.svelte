@@ -49,7 +49,18 @@
     if (saves) await edit.save()
     else if (!edit.isBusy) edit.end()
     await tick()
-    if (edit.current === undefined && opener instanceof HTMLElement) opener.focus()
+    if (edit.current === undefined && opener instanceof HTMLElement && isFocusFree()) opener.focus()
+  }
+
+  /** The field comes with the server's answer. By then the user may be typing elsewhere, and Enter here would save that. */
+  function takeFocus(input: HTMLInputElement) {
+    if (opener === null || !isFocusFree()) return
+    input.focus()
+    input.select()
+  }
+
+  function isFocusFree(): boolean {
+    return document.activeElement === opener || document.activeElement === document.body
   }
 
   function onkeydown(event: KeyboardEvent) {
@@ -81,7 +92,7 @@
     bind:value={edit.text}
     {onkeydown}
     onpaste={refuseLineBreaks}
-    {@attach (input) => (input.focus(), input.select())}
+    {@attach takeFocus}
   />
 {/snippet}
 

@@ -42,6 +42,7 @@
       bind:value={name}
       required
       autofocus
+      {@attach (field) => field.select()}
       autocomplete="off"
       spellcheck="false"
     />

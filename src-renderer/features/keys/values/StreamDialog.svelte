@@ -4,7 +4,7 @@
     | { readonly kind: 'trim' }
     | { readonly kind: 'createGroup' }
     | { readonly kind: 'acknowledge'; readonly group: string; readonly id: string }
-    | { readonly kind: 'moveGroup'; readonly group: string }
+    | { readonly kind: 'moveGroup'; readonly group: string; readonly seenId: string }
     | { readonly kind: 'destroyGroup'; readonly group: string }
     | { readonly kind: 'removeConsumer'; readonly group: string; readonly consumer: string }
     | { readonly kind: 'claim'; readonly group: string; readonly id: string; readonly seenIdleMs: number }
@@ -25,6 +25,7 @@
   const { open, action, onclose }: { open: OpenKey; action: StreamAction; onclose: () => void } = $props()
   const ID = String.raw`\d{1,20}(-\d{1,20})?`
   const RECOUNT_MS = 1000
+  const MAX_NAME_CHARS = 200
   const i18n = getLanguage()
   const { bridge, connections } = getValues().around
   const words = $derived(i18n.messages.values)
@@ -81,14 +82,14 @@
   run={() => open.edit(editOf())}
   {onclose}
 >
-  {#if 'group' in action}
-    <p class="mono wrap-anywhere">
-      <bdi>{action.group}</bdi>
-      {#if action.kind === 'removeConsumer'}› <bdi>
-          {action.consumer}
-        </bdi>{:else if action.kind === 'claim' || action.kind === 'acknowledge'}› {action.id}{/if}
-    </p>
-  {/if}
+  <p class="mono wrap-anywhere">
+    <bdi>{open.address.key.slice(0, MAX_NAME_CHARS)}</bdi>
+    {#if 'group' in action}› <bdi>{action.group}</bdi>{/if}
+    {#if action.kind === 'removeConsumer'}› <bdi>
+        {action.consumer}
+      </bdi>{:else if action.kind === 'claim' || action.kind === 'acknowledge'}› {action.id}{/if}
+  </p>
+  {#if action.kind === 'moveGroup'}<p>{words.lastDelivered}{i18n.messages.app.colon}{action.seenId}</p>{/if}
   {#if action.kind === 'destroyGroup'}<p>
       {words.pendingEntries}{i18n.messages.app.colon}{pendingCount === undefined ? '…' : formatCount(pendingCount)}
     </p>{/if}
@@ -110,7 +111,16 @@
   {#if action.kind === 'createGroup' || action.kind === 'moveGroup'}
     <label class="field">
       <span>{words.readAfter}</span>
-      <input class="input mono" name="id" bind:value={id} pattern="\$|{ID}" required autocomplete="off" />
+      <!-- svelte-ignore a11y_autofocus -->
+      <input
+        class="input mono"
+        name="id"
+        bind:value={id}
+        pattern="\$|{ID}"
+        required
+        autofocus={action.kind === 'moveGroup'}
+        autocomplete="off"
+      />
     </label>
   {:else if action.kind === 'trim'}
     <div class="form-row">

@@ -67,7 +67,7 @@
                 subject={name}
                 {isReadOnly}
                 testId="group-move"
-                onuse={() => onask({ kind: 'moveGroup', group: name })}
+                onuse={() => onask({ kind: 'moveGroup', group: name, seenId: lastDeliveredId })}
               /><RowTool
                 icon="trash"
                 label={words.delete}
