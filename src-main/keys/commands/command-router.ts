@@ -14,6 +14,7 @@ import { topologyMessages } from '../../topology/messages.ts'
 import { commandsMessages } from '../messages/commands.ts'
 import { bytesOf, type Command, ValueRefusal } from '../values/key-line.ts'
 import type { CommandRoute } from './command-data.ts'
+import { straySyntaxIn } from './stray-syntax.ts'
 
 /** Commands go over one connection for each node, so these would hold for some lines and not for others. */
 const OF_THE_CONNECTION =
@@ -48,6 +49,8 @@ export class CommandRouter {
     if (/^\*\d+\r?$/.test(line)) return { args: [], problem: commandsMessages.protocolFile }
     const args = splitInlineArguments(line)
     if (args === undefined) return { args: [], problem: commandsMessages.badQuotes }
+    const sign = straySyntaxIn(line)
+    if (sign !== undefined) return { args: [], problem: commandsMessages.straySyntax(sign) }
     return args.length === 0 ? undefined : this.read(args)
   }
 

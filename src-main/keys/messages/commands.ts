@@ -2,6 +2,8 @@ import { defineMessages } from '../../shared/message.ts'
 
 export const commandsMessages = defineMessages('commands', {
   badQuotes: 'A quote is not closed, or a word follows it without a blank.',
+  straySyntax: (sign: string) =>
+    `The ${sign} and what follows would be sent as arguments. Give a comment or a command its own line, or put the word in quotes.`,
   zeroByte: 'The line has a zero byte. Write it as "\\x00".',
   unknown: (name: string) => `The server has no command ${name}.`,
   badArguments: (name: string) => `${name} doesn’t take this subcommand or this number of arguments.`,

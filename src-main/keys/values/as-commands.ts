@@ -5,6 +5,7 @@ import { KeyReader } from '../bulk/key-reader.ts'
 import type { TimedCommand } from '../bulk/node-clocks.ts'
 import type { Piece, Value } from '../bulk/piece.ts'
 import { RetryingSender } from '../bulk/retrying-sender.ts'
+import { mayLookLikeSyntax } from '../commands/stray-syntax.ts'
 import { valueMessages } from '../messages/value.ts'
 import { type KeyLine, ValueRefusal } from './key-line.ts'
 
@@ -64,5 +65,5 @@ function commandsOf({ key, value, part, hasMore, expiresAtMs }: Piece): TimedCom
 
 function wordOf(word: TimedCommand[number]): Bytes {
   if (typeof word !== 'string') return String(BigInt(Math.max(1, Math.round(word.untilMs - Date.now()))))
-  return PLAIN_WORD.test(word) ? word : inQuotes(word)
+  return PLAIN_WORD.test(word) && !mayLookLikeSyntax(word) ? word : inQuotes(word)
 }

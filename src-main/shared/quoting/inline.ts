@@ -19,6 +19,15 @@ const UNESCAPED = /[^"\\]*/y
  * @returns undefined if the quotes are unbalanced.
  */
 export function splitInlineArguments(text: Bytes): Bytes[] | undefined {
+  return splitWords(text, (argument) => argument)
+}
+
+/** For each argument of such a line, what stands before its opening quote: all of it if it has none. */
+export function unquotedParts(text: Bytes): Bytes[] | undefined {
+  return splitWords(text, (_, start) => run(PLAIN, text, start))
+}
+
+function splitWords(text: Bytes, take: (argument: Bytes, start: number) => Bytes): Bytes[] | undefined {
   const end = text.indexOf('\0')
   const line = end === -1 ? text : text.slice(0, end)
   const args: Bytes[] = []
@@ -28,7 +37,7 @@ export function splitInlineArguments(text: Bytes): Bytes[] | undefined {
     if (at >= line.length) return args
     const read = readArgument(line, at)
     if (read === undefined) return undefined
-    args.push(read.argument)
+    args.push(take(read.argument, at))
     at = read.end
   }
 }

@@ -94,6 +94,18 @@ for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2',
         expect(await cluster.keyTotal()).toBe(0)
       })
 
+      it('takes no comment after a command for keys, and writes none into copied commands', async () => {
+        const { problems } = await check('DEL {a}:9 # {a}\nDEL {a}:9; GET {a}')
+        expect(problems.map(({ problem }) => english(problem).slice(0, 5))).toEqual(['The #', 'The ;'])
+        const items = ['#', 'a;', '//', '--x', '|', 'b#', 'last']
+        await client.rpush('#list', ...items)
+        const asked = { connectionId, key: '#list' }
+        const text = await receiveText(lab.page, await lab.page.value('values.asCommands', asked))
+        await client.del('#list')
+        await run(text)
+        expect(await client.lrange('#list', 0, -1)).toEqual(items)
+      })
+
       it('stops at the first error unless it is to go on, and runs a plan once', async () => {
         const text = 'INCR n\nLPUSH n x\nINCR n'
         expect(await run(text)).toMatchObject({ counts: { ok: 1, error: 1, unknown: 0 }, nextLine: 3 })
