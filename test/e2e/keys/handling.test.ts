@@ -134,6 +134,9 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
         mimeType: 'text/plain',
         buffer: Buffer.from('SET seed:1 one\r\nSET seed:2 two\r\n'),
       })
+      await shows('bulk-commands-note', 'may replace')
+      expect(await page.getByTestId('bulk-replaces').count()).toBe(0)
+      await picturesOf(page, 'import-commands')
       await click('bulk-to-commands')
       await shows('commands-draft', 'SET seed:2 two')
       await click('commands-run')

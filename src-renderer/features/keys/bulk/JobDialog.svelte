@@ -111,7 +111,9 @@
       <ImportFields {proposed} onchange={(order) => (chosen = order)} />
     {/if}
     {#if kind !== 'export'}<DestinationLine destination={written} verb="writes" />{/if}
-    {#if 'replaces' in proposed}
+    {#if isCommandList}
+      <p data-testid="bulk-commands-note">{text.commandsRunAsWritten}</p>
+    {:else if 'replaces' in proposed}
       <TargetMemory address={targetAddress} />
       <label class="check">
         <input type="checkbox" data-testid="bulk-replaces" bind:checked={replaces} /><span>
@@ -120,7 +122,7 @@
       </label>
     {/if}
     {#if target?.readOnly}<p class="problem" data-testid="bulk-read-only">{text.isReadOnly(target.name)}</p>{/if}
-    {#if asksName && target !== undefined}
+    {#if asksName && target !== undefined && !isCommandList}
       <label class="field">
         <span>
           {target.environment === 'production' ? app.messages.guard.offType(target.name) : text.typeForAll(target.name)}

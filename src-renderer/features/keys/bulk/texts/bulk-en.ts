@@ -97,6 +97,8 @@ export const bulkEn = {
     stop: 'Stop',
     again: 'Run again…',
     download: 'Download',
+    commandsRunAsWritten:
+      'The editor runs commands as they are written, so they may replace or delete keys that exist.',
     openInCommands: 'Open in the editor',
     saveReport: 'Save report',
     forget: 'Remove this report',

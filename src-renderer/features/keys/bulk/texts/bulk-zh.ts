@@ -84,6 +84,7 @@ export const bulkZh: typeof bulkEn = {
     stop: '停止',
     again: '再次运行…',
     download: '下载',
+    commandsRunAsWritten: '编辑器按原样运行命令，因此可能替换或删除已有的键。',
     openInCommands: '在编辑器中打开',
     saveReport: '保存报告',
     forget: '移除此报告',
