@@ -15,6 +15,7 @@
   const { title, lead, testId, wide = false, onclose, children }: Props = $props()
   const i18n = getLanguage()
   const headingId = $props.id()
+  let isTypedIn = false
 
   /** Uses the browser's own modal dialog, which traps the focus, restores it afterwards, and closes on Escape. */
   function openModal(dialog: HTMLDialogElement) {
@@ -33,8 +34,9 @@
     if (event.currentTarget.isConnected) onclose()
   }
 
+  /** A slip of the mouse must not discard what was typed. */
   function closeOnBackdrop(event: MouseEvent & { currentTarget: HTMLDialogElement }) {
-    if (event.target === event.currentTarget) onclose()
+    if (event.target === event.currentTarget && !isTypedIn) onclose()
   }
 </script>
 
@@ -47,6 +49,7 @@
   data-testid={testId}
   onclose={closed}
   onmousedown={closeOnBackdrop}
+  oninput={(event) => (isTypedIn ||= event instanceof InputEvent)}
 >
   <div class="sheet">
     <header>

@@ -51,6 +51,9 @@
   })
 
   function askToReset(node: NodeLabel | undefined, nodeCount: number) {
+    // The groups of a sentinel may belong to different applications.
+    if (node === undefined && (app.topology?.sentinelGroups?.length ?? 0) > 1)
+      return app.notices.tell(text.chooseNode, text.severalGroups, 'warn')
     const { connectionId } = connection
     const where = node === undefined ? table.everyNode(nodeCount) : formatAddress(node)
     const reset = async (): Promise<void> => {

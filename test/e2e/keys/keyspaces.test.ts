@@ -184,9 +184,19 @@ describe.skipIf(isMissing(CHROMIUM, 'databases in the page') || isMissing('redis
       await at('keys-new').click()
       await shows('destination-writes', `Writes to 127.0.0.1:${cache.port} · Sentinel group cache · database 0`)
       await at('value-dialog').locator('[name=name]').fill('made')
+      await page.mouse.click(2, 2)
       await picturesOf(page, 'keyspace-new-key')
       await at('value-dialog-submit').click()
       await expect.poll(() => Promise.all([orders, cache].map(keyCounts)), WAIT).toEqual([{}, { 0: 1 }])
+    })
+
+    it('resets no slow logs across these groups', async () => {
+      await at('tab-metrics').click()
+      await at('figures-page-slow').click()
+      await at('figures-reset').click()
+      await page.getByText('These nodes belong to several Sentinel groups.').waitFor()
+      await picturesOf(page, 'reset-groups')
+      expect(await at('confirm').count()).toBe(0)
     })
 
     it('names the primary in a bulk delete, also for the plain address of a replica', async () => {

@@ -118,6 +118,8 @@ export const metricsEn = {
       reset: 'Reset',
       resetTitle: (where: string) => `Reset the slow log of ${where}?`,
       resetLead: 'Its entries are deleted for good, also for other monitoring. Save CSV keeps those of the table.',
+      chooseNode: 'Choose the node whose slow log to reset',
+      severalGroups: 'These nodes belong to several Sentinel groups.',
       wasReset: (where: string) => `The slow log of ${where} is reset`,
       empty: 'No slow commands',
       cut: (shown: string, all: string) => `These are the newest ${shown} of ${all} entries.`,

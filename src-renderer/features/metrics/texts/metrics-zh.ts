@@ -114,6 +114,8 @@ export const metricsZh: typeof metricsEn = {
       reset: '重置',
       resetTitle: (where) => `重置慢日志（${where}）？`,
       resetLead: '其中的条目将被永久删除，其他监控也将看不到。“保存 CSV”可保留表中的条目。',
+      chooseNode: '请选择要重置慢日志的节点',
+      severalGroups: '这些节点属于多个 Sentinel 组。',
       wasReset: (where) => `慢日志已重置（${where}）`,
       empty: '没有慢命令',
       cut: (shown, all) => `共 ${all} 条，这里是最新的 ${shown} 条。`,
