@@ -16,9 +16,9 @@ export const commandsMessages = defineMessages('commands', {
   transactionCrossSlot: 'The keys of this transaction are in different slots.',
   keylessInTransaction:
     'It has no key, but would run at the node of this transaction’s keys. Move it out of the transaction.',
-  protocolFile: 'This is in the Redis protocol, not one command a line. Send it with: slotscope cli --pipe',
+  protocolFile: 'This is in the Redis protocol, not one command a line. Send it with: slotscope cli -n DATABASE --pipe',
   tooLarge: (megabytes: number) =>
-    `The editor takes up to ${megabytes} MB. Send a larger file with: slotscope cli -c < FILE`,
+    `The editor takes up to ${megabytes} MB. Send a larger file, without comments, with: slotscope cli -c -n DATABASE < FILE`,
   noSuchPrimary: (node: string) => `${node} is no primary any more. Choose another one for commands without keys.`,
   partlySent: (first: number, last: number) =>
     `Of lines ${first} to ${last}, only those for the nodes that could be reached were sent, and no later line was.`,

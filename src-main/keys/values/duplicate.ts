@@ -1,5 +1,6 @@
 import { formatAddress } from '../../shared/address.ts'
 import { formatBytes } from '../../shared/format.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { memoryOf } from '../bulk/evictions.ts'
 import { valueMessages } from '../messages/value.ts'
@@ -16,6 +17,7 @@ export async function duplicate(source: KeyLine, target: KeyLine): Promise<EditO
   if (type === 'none') return 'gone'
   const there = await readHead(target)
   if (there.type !== 'none') return 'exists'
+  if (isMoving(target)) throw new ValueRefusal(valueMessages.slotMoving)
   await requireRoom(source, there.node)
   const outcome = await copyByElements(source, target, valueMessages.notDuplicated)
   if (outcome !== 'done') return outcome
@@ -24,6 +26,11 @@ export async function duplicate(source: KeyLine, target: KeyLine): Promise<EditO
     if (!(error instanceof ValueRefusal)) throw error
   })
   return copy?.type === type ? 'done' : 'unknown'
+}
+
+/** The copy would wait for the end of the move, which may never come. */
+function isMoving({ cluster, key }: KeyLine): boolean {
+  return cluster.topology.nodes.some(({ migrating }) => migrating.some(({ slot }) => slot === keySlot(key)))
 }
 
 /** The usual sample can be far below a key's size, so all of it is measured. The commands take memory too. @throws ValueRefusal */

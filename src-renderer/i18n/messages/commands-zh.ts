@@ -14,8 +14,9 @@ export const commandsZh: Translations['commands'] = {
   nestedMulti: '已有一个未结束的事务。',
   transactionCrossSlot: '这个事务的键位于不同的槽。',
   keylessInTransaction: '它不带键，却会在这个事务的键所在的节点上运行。请把它移到事务之外。',
-  protocolFile: '这是 Redis 协议格式，不是每行一条命令。请这样发送：slotscope cli --pipe',
-  tooLarge: (megabytes) => `编辑器最多接受 ${megabytes} MB。更大的文件请这样发送：slotscope cli -c < FILE`,
+  protocolFile: '这是 Redis 协议格式，不是每行一条命令。请这样发送：slotscope cli -n DATABASE --pipe',
+  tooLarge: (megabytes) =>
+    `编辑器最多接受 ${megabytes} MB。更大的文件请去掉注释后这样发送：slotscope cli -c -n DATABASE < FILE`,
   noSuchPrimary: (node) => `${node} 已不是主节点。请为不带键的命令另选一个。`,
   partlySent: (first, last) => `第 ${first} 到 ${last} 行中，只发送了发往可连接节点的那些，之后的行都没有发送。`,
   planGone: '这些命令已经运行过或已被替换。请重新运行。',

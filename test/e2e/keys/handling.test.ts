@@ -350,5 +350,20 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
         .toContain('large')
       await picturesOf(page, 'sizes-without-scan')
     })
+
+    it('a read-only connection searches a whole value in the editor, which takes no typing', async () => {
+      await shop.client.set('wide', JSON.stringify({ rows: Array(40_000).fill('filler'), last: 'needle' }))
+      await click('read-only-switch')
+      await open('wide')
+      await page.getByRole('button', { name: 'Open and search' }).click()
+      await press('value-draft', 'x')
+      await press('value-draft', 'Control+f')
+      await page.keyboard.type('needle')
+      await page.keyboard.press('Enter')
+      await shows('value-draft', 'needle')
+      await picturesOf(page, 'value-read-only')
+      expect(await page.getByTestId('value-save').isDisabled()).toBe(true)
+      expect(await page.getByTestId('value-discard').innerText()).toBe('Close')
+    })
   },
 )

@@ -188,6 +188,20 @@ for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2',
         expect(problems.map(({ line }) => line)).toEqual([2])
       })
 
+      it('refuses at once to duplicate a key into a slot that is moving', async () => {
+        const [from, to] = cluster.nodes
+        const slot = await client.cluster('KEYSLOT', 'b')
+        await client.hset('a', 'f', 1)
+        await to.call('cluster', 'setslot', slot, 'importing', await from.text('cluster', 'myid'))
+        await from.call('cluster', 'setslot', slot, 'migrating', await to.text('cluster', 'myid'))
+        onTestFinished(async () => {
+          for (const node of [from, to]) await node.call('cluster', 'setslot', slot, 'stable')
+        })
+        const asked = { ...(await asUser()), key: 'a', edit: { kind: 'duplicate', to: 'b' } }
+        await expect(lab.page.value('values.edit', asked)).rejects.toThrow('is moving')
+        expect(await cluster.keyTotal()).toBe(1)
+      })
+
       it('follows ASK and MOVED with a transaction', async () => {
         const slot = await client.cluster('KEYSLOT', 'b')
         const [from, to] = cluster.nodes

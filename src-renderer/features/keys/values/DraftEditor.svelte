@@ -37,6 +37,8 @@
   )
   const problem = $derived(isExplained ? undefined : values.problemOf(result))
   const isRivalCapped = $derived(rival !== undefined && rival.partCount > 1 && !rival.canBeEdited)
+  /** On a read-only connection, the editor only searches and folds. */
+  const isViewed = $derived(isReadOnly && draft !== undefined && isUnchanged(draft))
   const canSave = $derived(!isBusy && !isReadOnly && current !== null && !isRivalCapped)
 
   let isShown = true
@@ -94,14 +96,15 @@
   }
 
   $effect(() => {
-    if (editor !== undefined) editor.isLocked = isBusy
+    if (editor !== undefined) editor.isLocked = isBusy || isViewed
   })
 </script>
 
 {#if draft}
+  {@const format = `${draft.form.isGzip ? 'gzip › ' : ''}${words.formats[draft.form.as]}`}
   <div class="value-bar">
     <strong class="rest truncate">
-      {words.draft(`${draft.form.isGzip ? 'gzip › ' : ''}${words.formats[draft.form.as]}`)}
+      {isViewed ? format : words.draft(format)}
     </strong>
     <button
       type="button"
@@ -118,7 +121,7 @@
       class="icon-button"
       aria-label={words.loadFile}
       title={words.loadFile}
-      disabled={isBusy}
+      disabled={isBusy || isViewed}
       data-testid="value-load"
       onclick={() => picker?.click()}
     >
@@ -130,7 +133,7 @@
       bind:this={picker}
       onchange={({ currentTarget }) => void load(currentTarget.files?.[0]).finally(() => (currentTarget.value = ''))}
     />
-    <CopyButton text={() => draft.text.toString()} label={words.copyDraft} />
+    <CopyButton text={() => draft.text.toString()} label={isViewed ? words.copyValue : words.copyDraft} />
     <button
       type="button"
       class="button"
@@ -138,7 +141,7 @@
       data-testid="value-discard"
       onclick={() => (open.draft = undefined)}
     >
-      {words.discard}
+      {isViewed ? i18n.messages.app.close : words.discard}
     </button>
     <button
       type="button"
@@ -150,7 +153,7 @@
       {rival ? words.replace : words.save}
     </button>
   </div>
-  <WritesTo key={open.address.key} />
+  {#if !isViewed}<WritesTo key={open.address.key} />{/if}
   {#if problem}<p class="value-note bad" role="alert" data-testid="value-edit-problem">{problem}</p>{/if}
   {#if current === null}<p class="value-note" role="alert" data-testid="value-stranded">{words.stranded}</p>{/if}
   {#key loadCount}<div class="editor mono" data-editor {@attach showEditor}></div>{/key}
@@ -161,7 +164,7 @@
         : ''}
     </p>
     <LongText text={rival.text} label={words.now} />
-  {:else if draft.form.as === 'exact' || draft.form.oneLine}
+  {:else if !isViewed && (draft.form.as === 'exact' || draft.form.oneLine)}
     <p class="value-faint hint">{draft.form.oneLine ? words.oneLineHint : words.exactHint}</p>
   {/if}
 {/if}

@@ -51,7 +51,6 @@
   const isEditable = $derived(!['stream', 'array', 'vectorset'].includes(place.type))
   const found = $derived(opened?.formats.map((each) => words.formats[each]).join(' › ') ?? '')
   const whyNotEditable = $derived.by(() => {
-    if (isReadOnly) return i18n.messages.errors.READ_ONLY
     if (!opened || opened.canBeEdited) return undefined
     return opened.version === '' || opened.sizeBytes > MAX_EDITED_BYTES ? words.tooLongToEdit : words.formatReadOnly
   })
@@ -145,7 +144,7 @@
         onclick={() => edit(opened)}
         bind:this={editButton}
       >
-        {isFetching ? words.loading : words.edit}
+        {isFetching ? words.loading : isReadOnly ? words.viewWhole : words.edit}
       </button>{/if}
   </div>
   {#if opened.problem}<p class="value-note" role="status" data-testid="value-problem">

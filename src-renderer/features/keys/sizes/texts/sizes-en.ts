@@ -58,7 +58,8 @@ export const sizesEn = {
     shareOfType: 'Share of its type',
     notIncluded: 'is not included.',
     tracked: 'Hot keys by CPU and traffic',
-    trackedHint: 'Counted by the servers with HOTKEYS, in all databases. Tracking replaces their last results.',
+    trackedHint:
+      'Counted by the servers with HOTKEYS, in all databases together: a name opens the key of the chosen one. Tracking replaces their last results.',
     track: 'Track for 10 s',
     tracking: 'Tracking…',
     noneTracked: 'No key was used in that time.',

@@ -102,6 +102,7 @@ export const valuesEn = {
     edit: 'Edit',
     formatReadOnly: 'This format is only shown. The stored bytes can be edited as “Exact bytes”.',
     tooLongToEdit: 'Only values of up to 8 MB are edited here.',
+    viewWhole: 'Open and search',
     findInText: 'Find',
     loadFile: 'Load from a file',
     editorPhrases: {} as Readonly<Record<string, string>>,

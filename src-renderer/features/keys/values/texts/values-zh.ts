@@ -101,6 +101,7 @@ export const valuesZh: typeof valuesEn = {
     edit: '编辑',
     formatReadOnly: '这种格式只能查看。可以用“精确字节”编辑存储的字节。',
     tooLongToEdit: '这里只能编辑不超过 8 MB 的值。',
+    viewWhole: '打开并搜索',
     findInText: '查找',
     loadFile: '从文件载入',
     editorPhrases: {
