@@ -199,14 +199,15 @@ export class KeyWriter {
     )
   }
 
-  /** Such a hash only seems to have the name. The second try overwrites nothing either. */
+  /** Such a hash only seems to have the name, and the server may have removed it since. The second try overwrites nothing either. */
   async #publishOverEmptyHashes(writes: readonly Write[]): Promise<void> {
     const kept = writes.flatMap(({ result }) => result?.kept ?? [])
     if (kept.length === 0) return
     const types = await this.#sender.readEach([['TYPE']], kept)
-    const hashes = kept.filter((_, index) => replyBytes(types[index]!.replies[0]) === 'hash')
-    const empty = new Set<Bytes | undefined>(await emptyHashesAmong(this.#sender, hashes))
-    const again = writes.filter(({ result }) => empty.has(result?.kept))
+    const ofType = (type: string): Bytes[] => kept.filter((_, index) => replyBytes(types[index]!.replies[0]) === type)
+    const empty = await emptyHashesAmong(this.#sender, ofType('hash'))
+    const free = new Set<Bytes | undefined>([...ofType('none'), ...empty])
+    const again = writes.filter(({ result }) => free.has(result?.kept))
     for (const write of again) write.result = undefined
     if (again.length > 0) await this.#publish(again)
   }

@@ -1,6 +1,7 @@
+import { execFileSync } from 'node:child_process'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { isMissing } from '../../../tools/support/program.ts'
-import { isKindMissing } from '../../../tools/support/server-kinds.ts'
+import { cliProgram, isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { startRelay } from '../../../tools/support/tcp-relay.ts'
 import { variants } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
@@ -29,6 +30,18 @@ for (const kind of variants(['redis-6.2', 'valkey-9'], 'redis-6.2'))
       expect([await target.client.get('order'), await target.client.ttl('order')]).toEqual(['shipped', -1])
     })
   })
+
+it.skipIf(isKindMissing('redis-8.8', WHAT))('writes a key whose name is free right after its refusal', async () => {
+  const target = await lab.standalone('redis-8.8')
+  await target.client.hset('taken', 'old', 1)
+  const relay = await startRelay(target.port, 0, undefined, (chunk) => {
+    if (chunk.includes('TYPE\r\n$5\r\ntaken'))
+      execFileSync(cliProgram('redis-8.8'), ['-p', String(target.port), 'hdel', 'taken', 'old'])
+  })
+  onTestFinished(() => relay.close())
+  const job = await lab.import(await lab.connect(relay.port), Buffer.from('key,value\ntaken,new\n'))
+  expect([job.total, await target.client.get('taken')]).toMatchObject([{ done: 1, skipped: 0 }, 'new'])
+})
 
 describe.skipIf(isKindMissing('redis-8.8', WHAT) || isMissing(FAKETIME, WHAT))('expiries', () => {
   it.each(['+400s', '-900s'])('hold at a target whose clock is off by %s', async (offset) => {
