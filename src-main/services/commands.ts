@@ -70,9 +70,18 @@ class Plans {
     if (this.#ofPage.get(sessionId)?.run?.report.state === 'running')
       throw new Refusal('REFUSED', commandsMessages.stillRunning)
     const planId = randomUUID()
-    const { commandCount, writeCount, writtenNodes, changesOtherDatabases, problems, problemCount } = plan
+    const { commandCount, writeCount, firstWrites, writtenNodes, changesOtherDatabases, problems, problemCount } = plan
     this.#ofPage.set(sessionId, { planId, connectionId, plan: problemCount === 0 ? plan : undefined })
-    return { planId, commandCount, writeCount, writtenNodes, changesOtherDatabases, problems, problemCount }
+    return {
+      planId,
+      commandCount,
+      writeCount,
+      firstWrites,
+      writtenNodes,
+      changesOtherDatabases,
+      problems,
+      problemCount,
+    }
   }
 
   async start(sessionId: string, planId: string, goesOn: boolean): Promise<RunReport> {

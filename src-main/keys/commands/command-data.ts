@@ -21,9 +21,11 @@ export interface PlanSummary {
   readonly commandCount: number
   /** Those that may change something. */
   readonly writeCount: number
+  /** The first of them, cut and without passwords. */
+  readonly firstWrites: readonly string[]
   /** The primaries that they go to; undefined if that is not known of all. */
   readonly writtenNodes: readonly NodeLabel[] | undefined
-  /** Whether one of them also changes other databases than the chosen one. */
+  /** Whether one of them may also change another database than the chosen one, or another server. */
   readonly changesOtherDatabases: boolean
   /** The first ones. With any, the plan can't be run. */
   readonly problems: readonly LineProblem[]

@@ -1,4 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import { commandText } from '../../client/commands/command-text.ts'
 import { slotOfKeys } from '../../client/redirect.ts'
 import { asciiLower, asciiTrim } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
@@ -14,7 +15,10 @@ const MAX_PROBLEMS = 100
 const LINES_A_TURN = 2000
 /** They have no key, and do the same at any node. */
 const OF_ANY_NODE = /^(ping|echo|time|publish)$/
-const OF_SEVERAL_DATABASES = /^(flushall|swapdb|move)$/
+const MAX_SHOWN_WRITES = 8
+/** The code of a stored script or function is not known here. */
+const OF_SEVERAL_DATABASES = /^(flushall|swapdb|move|migrate|sflush|trimslots|evalsha|fcall|cluster flushslot)( |$)/
+const IN_SCRIPTS = /\b(select|flushall|swapdb|move|copy|migrate|sflush|trimslots|flushslot)\b/i
 
 /** One command, or those between MULTI and EXEC. */
 export interface PlanStep {
@@ -29,6 +33,7 @@ export class CommandPlan {
   readonly router: CommandRouter
   readonly steps: PlanStep[] = []
   readonly problems: LineProblem[] = []
+  readonly firstWrites: string[] = []
   problemCount = 0
   commandCount = 0
   writeCount = 0
@@ -72,10 +77,9 @@ export class CommandPlan {
     const name = asciiLower(args[0])
     if (name === 'multi' || name === 'exec') return this.#mark(line, name)
     this.commandCount++
-    this.changesOtherDatabases ||=
-      OF_SEVERAL_DATABASES.test(name) || (name === 'copy' && args.slice(3).some((word) => /^db$/i.test(word)))
+    this.changesOtherDatabases ||= mayReachOtherDatabases(name, args)
     if (mayWrite === true) {
-      this.writeCount++
+      if (this.writeCount++ < MAX_SHOWN_WRITES) this.firstWrites.push(commandText(args))
       this.#written.add(this.router.routeOf(command).node)
     }
     const transaction = this.#transaction
@@ -100,6 +104,12 @@ export class CommandPlan {
   #refuse(line: number, problem: Message): void {
     if (this.problemCount++ < MAX_PROBLEMS) this.problems.push({ line, problem })
   }
+}
+
+function mayReachOtherDatabases(name: Bytes, args: Command): boolean {
+  if (name === 'copy') return args.slice(3).some((word) => /^db$/i.test(word))
+  if (name === 'eval') return IN_SCRIPTS.test(args[1] ?? '')
+  return OF_SEVERAL_DATABASES.test(name === 'cluster' ? `${name} ${asciiLower(args[1] ?? '')}` : name)
 }
 
 /** KEYS and ARGV, each typed like the words of a command. */

@@ -83,6 +83,7 @@ export class CommandRouter {
     if (OF_THE_CONNECTION.test(`${name} ${second}`)) return commandsMessages.needsTerminal(shownName)
     if (name === 'select' && second !== String(this.cluster.keyspace.db)) return commandsMessages.otherDatabase
     if (this.#table.size === 0 || this.#table.accepts(args)) return undefined
+    if (name === 'eval_ro' && !this.#table.has(args)) return commandsMessages.noReadOnlyScripts
     return (this.#table.has(args) ? commandsMessages.badArguments : commandsMessages.unknown)(shownName)
   }
 

@@ -6,6 +6,7 @@ export const commandsMessages = defineMessages('commands', {
     `The ${sign} and what follows would be sent as arguments. Give a comment or a command its own line, or put the word in quotes.`,
   zeroByte: 'The line has a zero byte. Write it as "\\x00".',
   unknown: (name: string) => `The server has no command ${name}.`,
+  noReadOnlyScripts: 'This server can’t keep a script from writing. That needs EVAL_RO, from Redis 7.0 on.',
   badArguments: (name: string) => `${name} doesn’t take this subcommand or this number of arguments.`,
   crossSlot: 'These keys are in different slots. Give them the same hash tag, such as {user1}.',
   needsTerminal: (name: string) => `${name} is about the connection itself, so it only works in the terminal.`,

@@ -5,6 +5,7 @@ export const commandsZh: Translations['commands'] = {
   straySyntax: (sign) => `${sign} 及其后的内容会作为参数发送。请把注释或命令单独写在一行，或者给这个词加上引号。`,
   zeroByte: '这一行含有零字节。请写作 "\\x00"。',
   unknown: (name) => `服务器没有 ${name} 命令。`,
+  noReadOnlyScripts: '这台服务器无法阻止脚本写入。这需要 Redis 7.0 起才有的 EVAL_RO。',
   badArguments: (name) => `${name} 不接受这个子命令或这个参数个数。`,
   crossSlot: '这些键位于不同的槽。请给它们相同的哈希标签，例如 {user1}。',
   needsTerminal: (name) => `${name} 针对的是连接本身，只能在终端中使用。`,

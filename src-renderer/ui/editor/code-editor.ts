@@ -1,4 +1,4 @@
-import { defaultKeymap, history, historyKeymap } from '@codemirror/commands'
+import { defaultKeymap, history, historyField, historyKeymap } from '@codemirror/commands'
 import { json } from '@codemirror/lang-json'
 import { bracketMatching, foldGutter, foldKeymap, indentOnInput, syntaxHighlighting } from '@codemirror/language'
 import { openSearchPanel, search, searchKeymap } from '@codemirror/search'
@@ -9,10 +9,12 @@ import { shownEscapes } from './shown-escapes.ts'
 
 /* All that needs CodeMirror is loaded with this module. */
 
-export type { Text }
+export type { EditorState, Text }
 
 export interface EditorOptions {
   readonly text: Text
+  /** The last state of an editor of this text, whose selection and undo history go on. */
+  readonly earlier?: EditorState | undefined
   readonly isJson?: boolean
   /** For another language. */
   readonly extension?: Extension
@@ -20,7 +22,7 @@ export interface EditorOptions {
   readonly testId: string
   /** The words of the search panel, by their English ones. */
   readonly phrases: Readonly<Record<string, string>>
-  onchange(text: Text): void
+  onchange?(text: Text): void
   /** Ctrl+Enter. */
   onsubmit(): void
 }
@@ -38,8 +40,15 @@ export class CodeEditor {
   /** It lives in a shadow root, where its styles need no `<style>` element, which the page's security policy forbids. */
   constructor(host: HTMLElement, options: EditorOptions) {
     const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
-    const state = EditorState.create({ doc: options.text, extensions: [this.#lock.of([]), extensionsOf(options)] })
+    const { text: doc, earlier } = options
+    const undone = earlier === undefined ? [] : historyField.init(() => earlier.field(historyField))
+    const extensions = [this.#lock.of([]), undone, extensionsOf(options)]
+    const state = EditorState.create({ doc, extensions, ...(earlier && { selection: earlier.selection }) })
     this.#view = new EditorView({ state, root, parent: root })
+  }
+
+  get state(): EditorState {
+    return this.#view.state
   }
 
   set isLocked(isLocked: boolean) {
@@ -54,10 +63,10 @@ export class CodeEditor {
     })
   }
 
-  /** The lines of which a character is selected, at their line numbers; all without a selection. */
+  /** The lines of which a character is selected, at their line numbers. */
   get selectedLines(): Text {
     const { doc, selection } = this.#view.state
-    if (selection.main.empty) return doc
+    if (selection.main.empty) return Text.empty
     const { from, to } = selection.main
     const [first, last] = [doc.lineAt(from === doc.lineAt(from).to ? from + 1 : from), doc.lineAt(to - 1)]
     if (first.number > last.number) return Text.empty
@@ -114,6 +123,6 @@ function extensionsOf(options: EditorOptions): Extension {
     keymap.of([submit, ...defaultKeymap, ...historyKeymap, ...searchKeymap, ...foldKeymap]),
     EditorState.phrases.of(options.phrases),
     EditorView.contentAttributes.of({ 'aria-label': options.label, 'data-testid': options.testId, tabindex: '0' }),
-    EditorView.updateListener.of(({ docChanged, state }) => docChanged && options.onchange(state.doc)),
+    EditorView.updateListener.of(({ docChanged, state }) => docChanged && options.onchange?.(state.doc)),
   ]
 }

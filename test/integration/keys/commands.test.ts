@@ -94,6 +94,18 @@ for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2',
         expect(await cluster.keyTotal()).toBe(0)
       })
 
+      it('lists the first writes, and says if they may reach another database or server', async () => {
+        const lines = [
+          'EVAL "redis.call(\'SELECT\', 3)" 0',
+          'MIGRATE 127.0.0.1 1 a 0 9 AUTH secret',
+          'EVAL "return 1" 0',
+        ]
+        const plans = []
+        for (const line of lines) plans.push(await check(`GET a\n${line}`))
+        expect(plans.map((plan) => plan.changesOtherDatabases)).toEqual([true, true, false])
+        expect(plans[1].firstWrites).toEqual([expect.stringMatching(/^MIGRATE 127.0.0.1 1 a (?!.*secret)/)])
+      })
+
       it('takes no comment after a command for keys, and writes none into copied commands', async () => {
         const { problems } = await check('DEL {a}:9 # {a}\nDEL {a}:9; GET {a}')
         expect(problems.map(({ problem }) => english(problem).slice(0, 5))).toEqual(['The #', 'The ;'])

@@ -6,7 +6,7 @@
   import { formatCount } from '../../../../src-main/shared/format.ts'
   import { getApp } from '../../../app/app-state.svelte.ts'
   import ConfirmDialog from '../../../ui/ConfirmDialog.svelte'
-  import type { CodeEditor } from '../../../ui/editor/code-editor.ts'
+  import type { CodeEditor, Text } from '../../../ui/editor/code-editor.ts'
   import type { LineNote } from '../../../ui/editor/line-notes.ts'
   import FileButton from '../../../ui/FileButton.svelte'
   import Icon from '../../../ui/Icon.svelte'
@@ -30,7 +30,8 @@
   let scriptRoute = $state.raw<CommandRoute | null>()
   const scriptNote = $derived(noteOf(scriptRoute))
   let toConfirm = $state.raw<PlanSummary>()
-  const runsSelection = $derived(hasSelection && draft.mode === 'commands')
+  let isScopeAsked = $state(false)
+  const canRunSelection = $derived(hasSelection && draft.mode === 'commands')
 
   function noteOf(route: CommandRoute | null | undefined): LineNote | undefined {
     if (route?.problem !== undefined) return { text: app.messages.render(route.problem), isBad: true }
@@ -46,36 +47,53 @@
     void import('./command-languages.ts').then((parts) => {
       if (isOver) return
       const notes = parts.lineNotes(async (lines) => (await draft.routes(lines)).map(noteOf))
+      const earlier = draft.states[mode]
       code = new parts.CodeEditor(host, {
-        text: draft.texts[mode] ?? parts.appended(undefined, ''),
+        text: earlier?.doc ?? parts.appended(undefined, ''),
+        earlier,
         extension: [
           mode === 'lua'
             ? parts.luaLanguage(docs, EXAMPLES.lua)
             : [parts.commandLanguage(docs, EXAMPLES.commands), notes],
-          parts.onSelection((has) => (hasSelection = has)),
+          parts.onSelection((has) => ([hasSelection, isScopeAsked] = [has, isScopeAsked && has]), runSelection),
         ],
         label,
         testId: 'commands-draft',
         phrases,
-        onchange: (typed) => (draft.texts[mode] = typed),
-        onsubmit: () => void run(),
+        onsubmit: runAllUnlessSelected,
       })
-      ;[editor, hasSelection] = [{ mode, code }, false]
+      ;[editor, hasSelection] = [{ mode, code }, !code.state.selection.main.empty]
       if (document.querySelector(':focus-visible') === null) code.focus()
     })
     return () => {
       isOver = true
+      if (code !== undefined) draft.states[mode] = code.state
       code?.destroy()
+      isScopeAsked = false
       editor = undefined
     }
   }
 
   function runOnCtrlEnter({ key, ctrlKey, metaKey }: KeyboardEvent) {
-    if (key === 'Enter' && (ctrlKey || metaKey)) void run()
+    if (key === 'Enter' && (ctrlKey || metaKey)) runAllUnlessSelected()
   }
 
-  async function run() {
-    const typed = runsSelection ? editor?.code.selectedLines : draft.texts[draft.mode]
+  /** In many editors this key runs the selection, but a search leaves one too. So beside a selection it runs nothing. */
+  function runAllUnlessSelected() {
+    if (hasSelection) isScopeAsked = true
+    else runAll()
+  }
+
+  function runAll() {
+    void run(editor?.code.state.doc)
+  }
+
+  function runSelection() {
+    if (canRunSelection) void run(editor?.code.selectedLines)
+  }
+
+  async function run(typed: Text | undefined) {
+    isScopeAsked = false
     const plan = typed && (await draft.check(typed))
     if (plan === undefined) return
     if (plan.writeCount > 0 && connection.environment === 'production') toConfirm = plan
@@ -131,13 +149,25 @@
     <button
       type="button"
       class="button primary"
-      onclick={run}
+      onclick={runAll}
       data-testid="commands-run"
       title="Ctrl+Enter"
       disabled={draft.isBusy}
     >
-      <Icon name="play" />{runsSelection ? text.runSelection : text.run}
+      <Icon name="play" />{draft.mode === 'commands' ? text.runAll : text.run}
     </button>
+    {#if draft.mode === 'commands'}
+      <button
+        type="button"
+        class="button"
+        onclick={runSelection}
+        data-testid="commands-run-selected"
+        title="Ctrl+Shift+Enter"
+        disabled={draft.isBusy || !canRunSelection}
+      >
+        {text.runSelection}
+      </button>
+    {/if}
     {#if draft.isBusy && draft.report !== undefined}
       <button type="button" class="button" data-testid="commands-stop" onclick={() => draft.stop()}>
         <Icon name="stop" />{text.stop}
@@ -186,6 +216,9 @@
       </p>
     </div>
   {/if}
+  {#if isScopeAsked}<p class="bar text-warn" role="alert" data-testid="commands-scope">
+      {text.scopes[draft.mode]}
+    </p>{/if}
   <div class="panes">
     {#key draft.mode}<div class="editor mono" data-editor {@attach showEditor}></div>{/key}
     <CommandResults {draft} ongoto={(line) => editor?.code.goToLine(line)} />
@@ -204,6 +237,10 @@
     onclose={closeConfirmation}
     onconfirm={() => void draft.run(draft.plan!)}
   >
+    <ul class="mono text-small" aria-label={text.modes.commands} data-testid="commands-writes">
+      {#each plan.firstWrites as command, at (at)}<li class="truncate" title={command}>{command}</li>{/each}
+      {#if plan.writeCount > plan.firstWrites.length}<li>…</li>{/if}
+    </ul>
     <DestinationLine {destination} verb="writes" only={plan.writtenNodes} />
     {#if plan.changesOtherDatabases}<p class="text-warn">{text.otherDatabases}</p>{/if}
   </ConfirmDialog>

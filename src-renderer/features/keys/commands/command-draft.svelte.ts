@@ -3,7 +3,7 @@ import type { Result } from '../../../../src-main/contract/errors.ts'
 import type { NodeAddress } from '../../../../src-main/shared/address.ts'
 import { MAX_EDITED_BYTES } from '../../../../src-main/shared/value-limits.ts'
 import type { FeatureContext } from '../../../app/feature-context.ts'
-import type { Text } from '../../../ui/editor/code-editor.ts'
+import type { EditorState, Text } from '../../../ui/editor/code-editor.ts'
 import type { KeyspaceAddress } from '../../connect/connections.svelte.ts'
 import { receiveText, sendFile, sendText } from '../values/editor-transfer.ts'
 
@@ -14,7 +14,8 @@ const REPORT_MS = 300
 /** What was typed for one keyspace, and what came of running it. It lasts as long as the page. */
 export class CommandDraft {
   mode = $state<CommandMode>('commands')
-  readonly texts: Partial<Record<CommandMode, Text>> = {}
+  /** Of the editors that have left the screen. */
+  readonly states: Partial<Record<CommandMode, EditorState>> = {}
   readonly script = $state({ keys: '', args: '' })
   goesOn = $state(false)
   /** The primary for commands without keys; undefined for the first. */

@@ -67,9 +67,13 @@ export function luaLanguage(docs: Docs, example: string): Extension {
   return [StreamLanguage.define(lua), bracketMatching(), indentOnInput(), placeholder(example), completing(complete)]
 }
 
-/** The selection decides what runs, so it stays in sight while the focus is on a button or a dialog. */
-export function onSelection(listener: (hasSelection: boolean) => void): Extension {
-  return [drawSelection(), EditorView.updateListener.of(({ state }) => listener(!state.selection.main.empty))]
+/** Selected lines can be run, so they stay in sight while the focus is on a button or a dialog. */
+export function onSelection(listener: (hasSelection: boolean) => void, run: () => void): Extension {
+  return [
+    drawSelection(),
+    EditorView.updateListener.of(({ state }) => listener(!state.selection.main.empty)),
+    keymap.of([{ key: 'Mod-Shift-Enter', run: () => (run(), true) }]),
+  ]
 }
 
 /** @param before matches the line up to the cursor; its first group is what was typed of a command's name */

@@ -42,7 +42,7 @@
       bind:value={name}
       required
       autofocus
-      {@attach (field) => field.select()}
+      {@attach (field) => void (kind === 'rename' && field.select())}
       autocomplete="off"
       spellcheck="false"
     />

@@ -7,18 +7,23 @@ export const commandsEn = {
     goesOn: 'Go on after errors',
     goesOnHint: 'Commands are then sent in pipelines, which is much faster.',
     run: 'Run',
+    runAll: 'Run all',
+    scopes: {
+      commands: 'Nothing ran, since some text is selected. Choose Run all, or Run selected lines (Ctrl+Shift+Enter).',
+      lua: 'Nothing ran, since some text is selected. A script only runs as a whole: choose Run.',
+    },
     runSelection: 'Run selected lines',
     stop: 'Stop',
     words: 'Separated by blanks',
     confirmTitle: 'Run this in production?',
     confirmLead: (writes: string, all: string) => `Commands that may change something: ${writes} of ${all}.`,
     otherDatabases:
-      'FLUSHALL, SWAPDB, MOVE and COPY … DB change other databases too. These commands include one of them.',
+      'This may also change another database or server, as FLUSHALL, MOVE, MIGRATE or a script with SELECT does.',
     results: 'Results',
     empty: 'Nothing run yet',
     hints: {
       commands:
-        'One command a line, as in redis-cli. Tab completes a name, and Ctrl+Enter runs all lines, or the selected ones.',
+        'One command a line, as in redis-cli. Tab completes a name. Ctrl+Enter runs all lines, and Ctrl+Shift+Enter the selected ones.',
       lua: 'The script runs at the node of its keys. Tab completes a name, and Ctrl+Enter runs it.',
     },
     problems: (count: string) => `Nothing was sent. Lines to fix: ${count}.`,
