@@ -185,7 +185,7 @@
       </button>
     </EmptyState>
   {:else if view?.state === 'ended' && !isPartial}
-    {#if isFiltered}<EmptyState icon="search" title={text.noMatch} />{:else}<EmptyState
+    {#if isFiltered}<EmptyState icon="search" title={text.noMatch} hint={text.noMatchHint} />{:else}<EmptyState
         icon="key"
         title={text.none}
         hint={text.noneHint}

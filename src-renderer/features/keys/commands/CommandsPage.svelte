@@ -262,6 +262,11 @@
     width: auto;
   }
 
+  /* A long command must not widen the dialog. */
+  ul {
+    contain: inline-size;
+  }
+
   .route {
     flex-basis: 100%;
   }

@@ -131,6 +131,7 @@ export const keysEn = {
     none: 'No keys',
     noneHint: 'Make one here, or with SET in the terminal.',
     noMatch: 'No key matches',
+    noMatchHint: 'Upper and lower case differ. [Ss] matches both.',
     noneYet: 'No key found yet',
     noSuchName: 'No key has this name',
     searchInside: 'Search for names that contain it',

@@ -113,6 +113,7 @@ export const keysZh: typeof keysEn = {
     none: '没有键',
     noneHint: '可以在这里新建，或在终端中使用 SET。',
     noMatch: '没有匹配的键',
+    noMatchHint: '搜索区分大小写。[Ss] 可同时匹配两者。',
     noneYet: '尚未找到键',
     noSuchName: '没有这个名称的键',
     searchInside: '搜索包含它的键名',
