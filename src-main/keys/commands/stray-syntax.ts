@@ -8,16 +8,15 @@ const SORT = /^sort(_ro)?$/i
 
 /**
  * The first sign of a line that its author may mean as the start of a comment or of a second command. Redis knows neither, so
- * `DEL a # old session` would delete four keys. A last word such as `#fff` is taken as it is, since no other word follows from it.
+ * `DEL a # old session` would delete four keys.
  */
 export function straySyntaxIn(line: Bytes): Bytes | undefined {
   const words = ANYWHERE.test(line) ? (unquotedParts(line) ?? []) : []
   for (const [at, word] of words.entries()) {
     if (word === '#' && SORT.test(words[0]!) && /^get$/i.test(words[at - 1] ?? '')) continue
-    const isLast = at === words.length - 1
     const sign = OPENING.exec(word)?.[0] ?? (word.endsWith('#') ? '#' : undefined)
-    if (sign !== undefined && (!isLast || sign === word)) return sign
-    if (isLast ? word.endsWith(';') : word.includes(';')) return ';'
+    if (sign !== undefined) return sign
+    if (at === words.length - 1 ? word.endsWith(';') : word.includes(';')) return ';'
   }
   return undefined
 }

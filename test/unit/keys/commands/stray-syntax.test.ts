@@ -8,6 +8,8 @@ it.each([
   ['DEL "a b"\t#\r', '#'],
   ['SORT a GET # # sorted', '#'],
   ['SREM s a // and b', '//'],
+  ['SADD admins alice #admin', '#'],
+  ['RPUSH jobs a //todo', '//'],
   ['DEL a -- old', '--'],
   ['DEL a /* old */', '/*'],
   ['DEL a; GET b', ';'],
@@ -18,7 +20,7 @@ it.each([
 ])('finds a comment or a second command in %j', (line, sign) => expect(straySyntaxIn(line)).toBe(sign))
 
 it.each([
-  'SET color #fff',
+  'SET color "#fff"',
   'SET url http://example.com/a#b EX 5',
   'SET accept text/html;q=1',
   'DEL a "#" \'//\' "b;" c',
