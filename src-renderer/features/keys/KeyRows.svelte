@@ -66,19 +66,18 @@
     return row?.kind === 'key' ? row.name : undefined
   }
 
-  /** As in a file manager, the highlighted key is the first of the selection. */
+  /** As in a file manager, the highlighted key is the first of the selection, but only while it is in sight. */
   function toggle(index: number) {
     const [name, first] = [keyOf(results.rowAt(index)), app.keys.opened]
     const { selected } = results
-    if (
-      selected.size === 0 &&
-      first !== undefined &&
-      first !== name &&
-      results.indexOf({ kind: 'key', name: first }) !== undefined
-    )
-      selected.add(first)
+    if (selected.size === 0 && first !== undefined && first !== name && isInSight(first)) selected.add(first)
     anchor = pointAt(index)
     if (name !== undefined && !selected.delete(name)) selected.add(name)
+  }
+
+  function isInSight(name: string): boolean {
+    const index = results.indexOf({ kind: 'key', name })
+    return index !== undefined && index >= inSight.first && index < inSight.end
   }
 
   function selectUpTo(index: number) {

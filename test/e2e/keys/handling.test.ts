@@ -315,6 +315,19 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
       await page.getByTestId('keys-expiry').selectOption('any')
     })
 
+    it('Ctrl+click takes no open key that is out of sight into the selection', async () => {
+      await Promise.all(Array.from({ length: 60 }, (_, at) => shop.client.set(`far-${at}`, 1)))
+      await page.getByTestId('keys-pattern').fill('far-*')
+      await page.keyboard.press('Enter')
+      await shows('keys-count', '60 keys')
+      await click('key-row')
+      await shows('value-name', 'far-')
+      await press('key-rows', 'End')
+      await page.locator('[data-index="59"]').click({ modifiers: ['Control'] })
+      await shows('keys-selected', '1 selected')
+      await press('key-rows', 'Escape')
+    })
+
     it('positions, bitmaps, HyperLogLogs, arrays and vector sets show as what they are', async () => {
       await shop.client.geoadd('{b}geo', 13.361389, 38.115556, 'Palermo', 15.087269, 37.502669, 'Catania')
       await Promise.all([7, 100, 101].map((bit) => shop.client.setbit('{b}bits', bit, 1)))
