@@ -1,9 +1,10 @@
 import type { Bytes } from '../../shared/bytes.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import { failureOfError } from '../../client/connect-failure.ts'
 import { localError } from '../../client/local-error.ts'
-import { MAX_REDIRECTS, nextHop } from '../../client/next-hop.ts'
+import { type Attempt, isScript, MAX_REDIRECTS, nextHop } from '../../client/next-hop.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { topologyMessages } from '../messages.ts'
 import type { ClusterConnections } from './cluster-connections.ts'
@@ -73,11 +74,18 @@ export async function sendRouted(
     )
     legs = legs.flatMap(({ index, to }): Leg[] => {
       const { reply } = outcomes[index]!
-      const next = reply.type === 'error' ? nextHop(reply.message, to) : undefined
+      const next =
+        reply.type === 'error' ? nextHop(reply.message, { ...to, script: scriptOf(commands[index]!) }) : undefined
       return next === undefined || next.kind === 'retry' ? [] : [{ index, to: next.to, isAsked: next.kind === 'ask' }]
     })
   }
   return outcomes
+}
+
+function scriptOf({ args }: KeyCommand): Attempt['script'] {
+  if (typeof args === 'function' || !isScript(args[0] ?? '')) return undefined
+  const [, , keyCount, firstKey] = args
+  return { slot: keyCount === '0' || firstKey === undefined ? undefined : keySlot(firstKey) }
 }
 
 async function sendTogether(

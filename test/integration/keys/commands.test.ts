@@ -106,6 +106,11 @@ for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2',
         expect(plans[1].firstWrites).toEqual([expect.stringMatching(/^MIGRATE 127.0.0.1 1 a (?!.*secret)/)])
       })
 
+      it('runs a script once that returns a redirect of its own after a write', async () => {
+        const script = `redis.call('incr', KEYS[1]) return redis.error_reply('MOVED 1 ${cluster.address(2)}')`
+        expect([(await run(`EVAL "${script}" 1 a`)).counts.error, await client.get('a')]).toEqual([1, '1'])
+      })
+
       it('takes no comment after a command for keys, and writes none into copied commands', async () => {
         const { problems } = await check('DEL {a}:9 # {a}\nDEL {a}:9; GET {a}')
         expect(problems.map(({ problem }) => english(problem).slice(0, 5))).toEqual(['The #', 'The ;'])
