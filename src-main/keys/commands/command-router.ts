@@ -8,6 +8,7 @@ import { asciiLower, asciiUpper } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { Message } from '../../shared/message.ts'
 import { splitInlineArguments } from '../../shared/quoting/inline.ts'
+import { textFromBytes } from '../../shared/text.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { topologyMessages } from '../../topology/messages.ts'
@@ -50,7 +51,7 @@ export class CommandRouter {
     const args = splitInlineArguments(line)
     if (args === undefined) return { args: [], problem: commandsMessages.badQuotes }
     const sign = straySyntaxIn(line)
-    if (sign !== undefined) return { args: [], problem: commandsMessages.straySyntax(sign) }
+    if (sign !== undefined) return { args: [], problem: commandsMessages.straySyntax(textFromBytes(sign)) }
     return args.length === 0 ? undefined : this.read(args)
   }
 

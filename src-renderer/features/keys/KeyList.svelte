@@ -167,9 +167,9 @@
 {#if view?.ranking !== undefined}
   {@const { by, isMeasuring, unknownCount } = view.ranking}
   <p class="note" class:plain={unknownCount === 0} role="status" data-testid="keys-sorted" data-measuring={isMeasuring}>
-    {text.sorts[by]}{#if isMeasuring}
-      · {text.measured(formatCount(view.rowCount))}{/if}{#if unknownCount > 0}
-      · {text.notMeasured(formatCount(unknownCount))}{/if}
+    {text.sorts[by]}
+    {#if isMeasuring}· {text.measured(formatCount(view.rowCount))}{/if}
+    {#if unknownCount > 0}· {text.notMeasured(formatCount(unknownCount))}{/if}
   </p>
 {/if}
 <ExactName {results} />
