@@ -1,4 +1,5 @@
 import { createContext } from 'svelte'
+import { SvelteMap } from 'svelte/reactivity'
 import type { KeyMeasure } from '../../../src-main/contract/keys.ts'
 import type { KeyFilter } from '../../../src-main/contract/model.ts'
 import { type KeyspaceAddress, keyspaceId } from '../connect/connections.svelte.ts'
@@ -13,11 +14,11 @@ export const REFRESH_INTERVALS_S = [0, 5, 30, 60] as const
 const MAX_RECENT = 20
 export const ALL_KEYS: KeyFilter = { pattern: '' }
 
+type KeyPage = (typeof KEY_PAGES)[number]
 export type KeyDialog = 'rename' | 'expiry' | 'duplicate'
 
 /** The tab Keys: its page, the search in its list, and the key that is open. */
 export class Keys {
-  page = $state<(typeof KEY_PAGES)[number]>('browse')
   arrangement = $state(recall('keyArrangement', ARRANGEMENTS) ?? 'tree')
   /** Undefined sorts by name. Measuring costs the servers a command for each key, so this is not stored, nor is the refresh. */
   sortedBy = $state<KeyMeasure>()
@@ -29,7 +30,11 @@ export class Keys {
   recentPatterns = $state.raw<readonly string[]>([])
   #results = $state.raw<KeyResults | undefined>(undefined)
   #isOutdated = $state(false)
-  #opened = $state.raw<{ readonly keyspaceId: string | undefined; readonly name: string } | undefined>(undefined)
+  /** By connection. */
+  readonly #pages = new SvelteMap<string | undefined, KeyPage>()
+  /** By keyspace. */
+  readonly #opened = new SvelteMap<string | undefined, string | undefined>()
+  readonly #filters = new SvelteMap<string | undefined, KeyFilter>()
   readonly #around: FeatureContext
   readonly #commandDrafts: Record<string, CommandDraft> = {}
 
@@ -37,6 +42,14 @@ export class Keys {
     this.#around = around
     // The services forget a search when its page is cut off.
     around.bridge.onLink((status) => status === 'offline' && this.outdate())
+  }
+
+  get page(): KeyPage {
+    return this.#pages.get(this.#around.connections.selectedId) ?? 'browse'
+  }
+
+  set page(page: KeyPage) {
+    this.#pages.set(this.#around.connections.selectedId, page)
   }
 
   /** Undefined until the chosen keyspace has been searched. */
@@ -52,11 +65,11 @@ export class Keys {
 
   /** The name of the key whose value is shown, as `exactText` writes it. */
   get opened(): string | undefined {
-    return this.#opened?.keyspaceId === this.#around.connections.shownId ? this.#opened?.name : undefined
+    return this.#opened.get(this.#around.connections.shownId)
   }
 
   set opened(name: string | undefined) {
-    this.#opened = name === undefined ? undefined : { keyspaceId: this.#around.connections.shownId, name }
+    this.#opened.set(this.#around.connections.shownId, name)
   }
 
   /** Undefined for a plain list. */
@@ -108,7 +121,7 @@ export class Keys {
   }
 
   scanAgain(): void {
-    this.#begin(this.results?.filter ?? ALL_KEYS)
+    this.#begin(this.#filters.get(this.#around.connections.shownId) ?? ALL_KEYS)
   }
 
   /** Keys were added or removed, so the list scans again when it is next in sight. */
@@ -126,6 +139,7 @@ export class Keys {
       (name) => results === this.results && onLookedUp?.(name),
     )
     this.#results = results
+    this.#filters.set(this.#around.connections.shownId, filter)
     this.#isOutdated = false
   }
 

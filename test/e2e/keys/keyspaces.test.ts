@@ -206,5 +206,20 @@ describe.skipIf(isMissing(CHROMIUM, 'databases in the page') || isMissing('redis
       await propose('delete', 'session:*')
       await shows('bulk-dialog', `They are deleted from 127.0.0.1:${written.port}.`)
     })
+
+    it('each connection keeps its page, its search and its open key', async () => {
+      await at('keys-page-browse').click()
+      await at('keys-pattern').fill('session:1')
+      await page.keyboard.press('Enter')
+      await shows('value-name', 'session:1')
+      await at('rail-connection').first().click()
+      await at('tab-keys').click()
+      await at('keys-page-browse').click()
+      await at('key-rows').waitFor()
+      await at('keys-page-commands').click()
+      await at('rail-connection').last().click()
+      await shows('value-name', 'session:1')
+      await expect.poll(() => at('keys-pattern').inputValue(), WAIT).toBe('session:1')
+    })
   },
 )
