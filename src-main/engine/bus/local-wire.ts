@@ -21,8 +21,8 @@ export function openLocalPort(host: string, port: number, accept: (wire: Wire) =
 export function dialLocal(host: string, port: number): Wire | undefined {
   const name = `${host}:${port}`
   if (!ports.has(name)) return undefined
-  const near = new LocalWire(host)
-  const far = new LocalWire(host)
+  const near = new LocalWire(host, false)
+  const far = new LocalWire(host, true)
   near.join(far)
   far.join(near)
   setImmediate(() => {
@@ -34,16 +34,29 @@ export function dialLocal(host: string, port: number): Wire | undefined {
   return near
 }
 
-/** One end of a pair: what is written in one turn of the event loop arrives at the other end in the next. */
+/**
+ * A message and its answer arrive before any other timer or socket has its turn. If they waited for the next turn, the heartbeats of
+ * all nodes would be in memory at once, and 150 nodes would spend half of their time collecting garbage. What follows from an answer
+ * does wait, so that an endless exchange can't hold up the thread.
+ */
+const MAX_PROMPT_HOPS = 2
+
+/** The number of deliveries that have led to the code that is running, in this turn of the event loop. */
+let hopCount = 0
+
+/** One end of a pair. Nothing arrives while the writer's own code is running. */
 class LocalWire implements Wire {
   readonly localIp: string
   readonly remoteIp: string
   #other: LocalWire | undefined
   #events: WireEvents | undefined
   #waiting: Bytes = ''
+  /** Until then the other end has no listener. */
+  #isOpen: boolean
   #isOver = false
 
-  constructor(host: string) {
+  constructor(host: string, isOpen: boolean) {
+    this.#isOpen = isOpen
     this.localIp = host
     this.remoteIp = host
   }
@@ -61,12 +74,13 @@ class LocalWire implements Wire {
   }
 
   open(): void {
+    this.#isOpen = true
     if (!this.#isOver) this.#events?.up()
   }
 
   write(bytes: Bytes): void {
     if (this.#isOver) return
-    if (this.#waiting === '') setImmediate(() => this.#deliver())
+    if (this.#waiting === '') this.#planDelivery(hopCount + 1)
     this.#waiting += bytes
   }
 
@@ -75,7 +89,7 @@ class LocalWire implements Wire {
     if (this.#isOver) return
     this.#isOver = true
     setImmediate(() => {
-      this.#deliver()
+      this.#deliver(1)
       this.#other?.end('ended')
     })
   }
@@ -90,9 +104,20 @@ class LocalWire implements Wire {
     this.#events?.ended(why)
   }
 
-  #deliver(): void {
+  #planDelivery(hop: number): void {
+    if (this.#isOpen && hop <= MAX_PROMPT_HOPS) queueMicrotask(() => this.#deliver(hop))
+    else setImmediate(() => this.#deliver(1))
+  }
+
+  #deliver(hop: number): void {
     const bytes = this.#waiting
     this.#waiting = ''
-    if (bytes !== '') this.#other?.arrive(bytes)
+    if (bytes === '') return
+    hopCount = hop
+    try {
+      this.#other?.arrive(bytes)
+    } finally {
+      hopCount = 0
+    }
   }
 }

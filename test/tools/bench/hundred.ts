@@ -5,8 +5,8 @@ import { until } from '../support/until.ts'
 import { median } from './redis-benchmark.ts'
 import { keepTable } from './results.ts'
 
-const RUNS = 3
-const NODE_TIMEOUT_MS = 15_000
+const RUNS = 5
+const SHAPES = ['--masters 50 --replicas 1 --node-timeout 15000', '--masters 75 --replicas 1']
 const READY_WITHIN_MS = 120_000
 /** What was put off while everything started is done by then. */
 const SETTLE_MS = 10_000
@@ -21,35 +21,26 @@ interface Measured {
   readonly residentMb: number
 }
 
-/** A hundred embedded nodes in one process: until all agree, and what they cost while nobody uses them. */
+/** A hundred embedded nodes and more in one process: until all agree, and what they cost while nobody uses them. */
 export async function hundred(): Promise<void> {
   const rows = [['cluster', 'ready ms', 'CPU ms until then', 'idle, % of one core', 'resident MB']]
-  for (const [masters, replicas] of [
-    [50, 1],
-    [100, 0],
-  ] as const) {
+  for (const shape of SHAPES) {
     const runs: Measured[] = []
-    for (let run = 0; run < RUNS; run++) runs.push(await measure(masters, replicas))
+    for (let run = 0; run < RUNS; run++) runs.push(await measure(shape))
     const of = (pick: (run: Measured) => number): string => String(Math.round(median(runs.map(pick))))
-    const shape = `\`sandbox up --masters ${masters} --replicas ${replicas}\``
     rows.push([
-      shape,
+      `\`sandbox up ${shape}\``,
       of((run) => run.readyMs),
       of((run) => run.readyCpuMs),
       of((run) => run.idlePercent),
       of((run) => run.residentMb),
     ])
   }
-  keepTable(
-    'hundred',
-    `100 embedded nodes in one process, node-timeout ${NODE_TIMEOUT_MS} ms, medians of ${RUNS}`,
-    rows,
-  )
+  keepTable('hundred', `embedded nodes in one process, medians of ${RUNS}`, rows)
 }
 
-async function measure(masters: number, replicas: number): Promise<Measured> {
-  const shape = ['--masters', String(masters), '--replicas', String(replicas)]
-  const sandbox = startSlotscope(['sandbox', 'up', ...shape, '--node-timeout', String(NODE_TIMEOUT_MS), '--json'])
+async function measure(shape: string): Promise<Measured> {
+  const sandbox = startSlotscope(['sandbox', 'up', ...shape.split(' '), '--json'])
   const { pid } = sandbox
   try {
     const answer = (): string | undefined =>

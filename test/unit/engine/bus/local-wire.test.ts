@@ -40,6 +40,29 @@ describe('a connection between nodes of one thread', () => {
     close()
   })
 
+  it('keeps what is written before it is open', async () => {
+    const accepted: Heard[] = []
+    const close = openLocalPort('127.0.0.1', 5, (wire) => accepted.push(listenTo(wire)))
+    listenTo(dialLocal('127.0.0.1', 5)!).wire.write('early')
+    await turns()
+    expect(accepted[0]!.events).toEqual(['early'])
+    close()
+  })
+
+  it('carries a message and its answer in one turn, and lets an endless exchange block nothing', async () => {
+    const { near, far, close } = await joined(6)
+    let count = 0
+    for (const { wire } of [near, far])
+      wire.watch({ up: () => undefined, bytes: () => ++count < 1000 && wire.write('again'), ended: () => undefined })
+    const nextTurn = turn()
+    near.wire.write('ping')
+    expect(count).toBe(0)
+    await nextTurn
+    expect(count).toBe(2)
+    near.wire.destroy()
+    close()
+  })
+
   it('delivers what was written before it was closed, then ends at the other side only', async () => {
     const { near, far, close } = await joined(2)
     near.wire.write('last words')
