@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join, resolve } from 'node:path'
 import { build, minifySync, type Plugin } from 'vite'
+import { startChunks } from './packaging/start-chunks.ts'
 
 const at = (path: string): string => resolve(import.meta.dirname, path)
 
@@ -176,7 +177,13 @@ export default defineConfig({
         // Optional native accelerators of ws and ssh2; they do without them.
         external: ['bufferutil', 'utf-8-validate', 'cpu-features', /sshcrypto\.node$/],
         // Comments are a fifth of what Node would read at each start.
-        output: { chunkFileNames: '[name]-[hash].js', comments: { legal: true, annotation: false, jsdoc: false } },
+        output: {
+          chunkFileNames: '[name]-[hash].js',
+          comments: { legal: true, annotation: false, jsdoc: false },
+          codeSplitting: {
+            groups: [startChunks({ main: at('src-main/cli/main.ts'), cli: at('src-main/cli/cli.ts') })],
+          },
+        },
       },
     },
     plugins: [luaBinary(), leanKubeConfig(), compactLibraries(), awsLicences(), testingEntry()],
