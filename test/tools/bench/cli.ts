@@ -32,10 +32,8 @@ export async function cli(): Promise<void> {
       ['-p', String(server!.port)],
       cluster.nodes.map(({ port }) => ['-p', String(port)]),
     ).map((task) => measure(task, folder))
-    const bare = median(Array.from({ length: 21 }, () => timed([[process.execPath, '-e', '']], folder, 0)))
     keepTable('cli', 'whole processes against redis-server, alone or as three primaries; medians', [
       ['what', 'runs', 'slotscope cli, s', 'redis-cli, s', 'ratio'],
-      ['Node with nothing to do', '21', bare.toFixed(3), '', ''],
       ...rows,
     ])
   } finally {
@@ -50,7 +48,6 @@ function tasks(server: readonly string[], primaries: readonly (readonly string[]
   const resp = Array.from({ length: MILLION }, (_, i) => requestBytes(['SET', `key:${i}`, `value-${i}`])).join('')
   return [
     { what: 'start: `--version`', args: ['--version'], runs: 21, lineCount: 1 },
-    { what: '`ping`', args: [...server, 'ping'], runs: 21, lineCount: 1 },
     { what: '`-c get`, redirected', args: [...cluster, '-c', 'get', 'a'], runs: 21, lineCount: 1 },
     { what: '3,000 lines, `-c`, cluster', args: [...cluster, '-c'], input: lines(3000), runs: 5, lineCount: 3000 },
     { what: '1,000,000 lines, one server', args: server, input: lines(MILLION), runs: 1, lineCount: MILLION },

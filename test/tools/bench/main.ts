@@ -8,10 +8,12 @@ import { keys } from './keys.ts'
 import { launch } from './launch.ts'
 import { memory } from './memory.ts'
 import { migrate } from './migrate.ts'
-import { moves } from './moves.ts'
+import { moves, reshard } from './moves.ts'
 import { path } from './path.ts'
+import { ping } from './ping.ts'
 import { proxy } from './proxy.ts'
 import { router } from './router.ts'
+import { scale } from './scale.ts'
 import { soak } from './soak.ts'
 import { start } from './start.ts'
 import { throughput } from './throughput.ts'
@@ -33,8 +35,11 @@ const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void
   change,
   launch,
   cli,
+  ping,
+  reshard,
   moves,
   migrate,
+  scale,
   proxy,
   drills,
   'write-loss': writeLoss,

@@ -1,10 +1,9 @@
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { TribCluster } from '../../integration/trib/trib-cluster.ts'
-import { builtSlotscope, start } from '../support/program.ts'
 import { startNodes, stopNodes } from '../support/redis-nodes.ts'
 import { smallKeys, writeRouted } from '../support/routed-writer.ts'
 import { referenceProgram, REFERENCE_KIND } from '../support/server-kinds.ts'
+import { type Job, type Measured, measure, slotscope } from './measured-job.ts'
 import { median } from './redis-benchmark.ts'
 import { keepTable } from './results.ts'
 
@@ -35,22 +34,8 @@ export async function migrate([only]: readonly string[]): Promise<void> {
   if (only === undefined) keepTable('migrate', method, rows)
 }
 
-interface Job {
-  readonly name: string
-  readonly command: readonly string[]
-  /** A part of its output. */
-  readonly expected: string
-}
-
-interface Measured {
-  readonly seconds: number
-  readonly peakMb: number
-}
-
 /** Runs the jobs in turn, and notes the median of each. */
 type Note = (jobs: readonly Job[], runCount?: number) => Promise<void>
-
-const slotscope = (...words: string[]): string[] => [process.execPath, builtSlotscope(), ...words]
 
 async function benchCompare(keyCount: number, note: Note): Promise<void> {
   const clusters = await Promise.all([TribCluster.start(REFERENCE_KIND, SHARDS), TribCluster.start('valkey-9', SHARDS)])
@@ -105,19 +90,4 @@ async function benchSizes(keyCount: number, note: Note): Promise<void> {
   } finally {
     await stopNodes(nodes)
   }
-}
-
-/** The memory is VmHWM as last seen while it ran (proc(5)). */
-async function measure({ command: [program, ...args], expected }: Job): Promise<Measured> {
-  const startedAtMs = performance.now()
-  const { child, pid, output } = start(program!, args)
-  let peakKb = 0
-  const timer = setInterval(() => {
-    if (child.exitCode !== null) return
-    peakKb = Number(/^VmHWM:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1] ?? peakKb)
-  }, 50)
-  const code = await new Promise((resolve) => child.on('close', resolve))
-  clearInterval(timer)
-  if (code !== 0 || !output().includes(expected)) throw new Error(`exit ${String(code)}: ${output().slice(-1000)}`)
-  return { seconds: (performance.now() - startedAtMs) / 1000, peakMb: Math.round(peakKb / 1024) }
 }

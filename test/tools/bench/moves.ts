@@ -4,9 +4,11 @@ import { type Finished, run } from '../support/program.ts'
 import type { TestNode } from '../support/redis-nodes.ts'
 import { cliProgram, KIND_NAMES, type RealKind } from '../support/server-kinds.ts'
 import { until } from '../support/until.ts'
+import { median } from './redis-benchmark.ts'
 import { keepTable } from './results.ts'
 
 interface Shape {
+  readonly keyCount: number
   readonly keysPerSlot: number
   readonly valueBytes: number
   readonly sourceCount: number
@@ -14,32 +16,41 @@ interface Shape {
 
 const KEYS = Number(process.env['MOVES_BENCH_KEYS'] ?? 120_000)
 const SHAPES: readonly Shape[] = [60, 1000, 20_000].flatMap((keysPerSlot) =>
-  [10, 1024].flatMap((valueBytes) => [1, 3].map((sourceCount) => ({ keysPerSlot, valueBytes, sourceCount }))),
+  [10, 1024].flatMap((valueBytes) =>
+    [1, 3].map((sourceCount) => ({ keyCount: KEYS, keysPerSlot, valueBytes, sourceCount })),
+  ),
 )
 const SLOTS_PER_NODE = 4096
 const TARGET = 3
 const FILL = "for i = 1, ARGV[1] do redis.call('set', KEYS[1] .. i, ARGV[2]) end"
+const MILLION: Shape = { keyCount: 1_020_000, keysPerSlot: 20_000, valueBytes: 64, sourceCount: 3 }
+const PAIRS = 5
+
+type Tool = (cluster: TribCluster, words: string[]) => Promise<Finished>
+
+interface Measured {
+  readonly seconds: number
+  /** The processor time of all servers. */
+  readonly serverSeconds: number
+  readonly targetSeconds: number
+}
+
+const trib: Tool = (cluster, words) => cluster.trib(...words)
+const cliOf =
+  (kind: RealKind, ...more: string[]): Tool =>
+  (_, words) =>
+    run(cliProgram(kind), ['--cluster', ...words, ...more], { timeoutMs: 600_000 })
 
 /** `trib reshard` beside the server's own tool, for each shape of data. An argument such as 'Valkey 8.1 60 10 ' picks rows, and keeps no table. */
 export async function moves([only]: readonly string[]): Promise<void> {
-  const rows = [
-    [
-      'server',
-      'keys a slot',
-      'value, bytes',
-      'sources',
-      'trib, s',
-      'its cli, s',
-      'times as long',
-      'pipeline 200, s',
-      'times as long',
-    ],
-  ]
-  for (const kind of ['redis-server', 'valkey-8', 'valkey-9'] as const) {
+  const head = ['server', 'keys a slot', 'value, bytes', 'sources', 'trib, s', 'its cli, s', 'times as long']
+  const rows = [[...head, 'pipeline 200, s', 'times as long']]
+  for (const kind of ['redis-server', 'redis-8.8', 'valkey-8', 'valkey-9'] as const) {
     for (const shape of SHAPES) {
-      const row = [KIND_NAMES[kind], ...Object.values(shape).map(String)]
+      const row = [KIND_NAMES[kind], ...[shape.keysPerSlot, shape.valueBytes, shape.sourceCount].map(String)]
       if (!new RegExp(only ?? '').test(row.join(' '))) continue
-      const [ours, ...theirs] = await measure(kind, shape)
+      const tools = [trib, cliOf(kind), cliOf(kind, '--cluster-pipeline', '200')]
+      const [ours, ...theirs] = (await inTurn(tools, kind, shape)).map(({ seconds }) => seconds)
       rows.push([
         ...row,
         ours!.toFixed(2),
@@ -51,58 +62,71 @@ export async function moves([only]: readonly string[]): Promise<void> {
   if (only === undefined)
     keepTable(
       'moves',
-      `about ${KEYS} keys move among four primaries without replicas; whole processes, one run each`,
+      `about ${KEYS} keys move among four primaries without replicas; whole processes, medians of ${PAIRS} runs in turn`,
       rows,
     )
 }
 
-/** Each tool gets a new cluster with the same keys. @returns seconds */
-async function measure(kind: RealKind, shape: Shape): Promise<number[]> {
-  const theirs =
-    (...more: string[]) =>
-    (_: TribCluster, words: string[]): Promise<Finished> =>
-      run(cliProgram(kind), ['--cluster', ...words, ...more], { timeoutMs: 600_000 })
-  const tools = [
-    (cluster: TribCluster, words: string[]): Promise<Finished> => cluster.trib(...words),
-    theirs(),
-    theirs('--cluster-pipeline', '200'),
-  ]
-  const clusters = await Promise.all(
-    tools.map(() => TribCluster.start(kind, { primaries: 4, extra: ['--cluster-node-timeout', '15000'] })),
+/** A million keys in few slots, with the servers' processor time, which no tool that sends the same commands can go below. */
+export async function reshard(): Promise<void> {
+  const all = await inTurn([trib, cliOf('redis-server')], 'redis-server', MILLION)
+  const rows = all.map(({ seconds, serverSeconds, targetSeconds }, index) => [
+    ['trib', 'redis-cli'][index]!,
+    ...[seconds, seconds / all[0]!.seconds, serverSeconds, targetSeconds].map((value) => value.toFixed(2)),
+  ])
+  keepTable(
+    'reshard',
+    `${MILLION.keyCount} keys of ${MILLION.valueBytes} bytes in 51 slots move from three primaries of ${KIND_NAMES['redis-server']} to a fourth; medians of ${PAIRS} pairs`,
+    [['tool', 's', 'times as long', 'processor time of all servers, s', 'of the target, s'], ...rows],
   )
-  const slotsPerSource = Math.floor(KEYS / shape.keysPerSlot / shape.sourceCount)
+}
+
+/** @returns the medians of each tool */
+async function inTurn(tools: readonly Tool[], kind: RealKind, shape: Shape): Promise<Measured[]> {
+  const runs = tools.map((): Measured[] => [])
+  for (let pair = 0; pair < PAIRS; pair++)
+    for (const [index, tool] of tools.entries()) runs[index]!.push(await measure(tool, kind, shape))
+  return runs.map((all) => {
+    const of = (name: keyof Measured): number => median(all.map((one) => one[name]))
+    return { seconds: of('seconds'), serverSeconds: of('serverSeconds'), targetSeconds: of('targetSeconds') }
+  })
+}
+
+/** Each run gets a new cluster with the same keys. */
+async function measure(tool: Tool, kind: RealKind, shape: Shape): Promise<Measured> {
+  const cluster = await TribCluster.start(kind, { primaries: 4, extra: ['--cluster-node-timeout', '15000'] })
+  const { nodes, ids } = cluster
+  const slotsPerSource = Math.floor(shape.keyCount / shape.keysPerSlot / shape.sourceCount)
   const slotCount = slotsPerSource * shape.sourceCount
-  const seconds: number[] = []
   try {
-    for (const [index, cluster] of clusters.entries()) {
-      const { nodes, ids } = cluster
-      await Promise.all(
-        nodes
-          .slice(0, shape.sourceCount)
-          .map((node, place) => fill(node, place * SLOTS_PER_NODE, slotsPerSource, shape)),
-      )
-      await until('its cli finds the cluster whole', async () => (await cluster.redisCliCheck()).code === 0)
-      const startedAt = performance.now()
-      const { code, stderr } = await tools[index]!(cluster, [
-        'reshard',
-        cluster.address(0),
-        '--cluster-from',
-        ids.slice(0, shape.sourceCount).join(),
-        '--cluster-to',
-        ids[TARGET]!,
-        '--cluster-slots',
-        String(slotCount),
-        '--cluster-yes',
-      ])
-      seconds.push((performance.now() - startedAt) / 1000)
-      const arrived = await nodes[TARGET]!.call('dbsize')
-      if (code !== 0 || arrived !== slotCount * shape.keysPerSlot)
-        throw new Error(`exit ${code}, and ${String(arrived)} keys arrived: ${stderr}`)
-    }
-    return seconds
+    const sources = nodes.slice(0, shape.sourceCount)
+    await Promise.all(sources.map((node, place) => fill(node, place * SLOTS_PER_NODE, slotsPerSource, shape)))
+    await until('its cli finds the cluster whole', async () => (await cluster.redisCliCheck()).code === 0)
+    const ends = ['--cluster-from', ids.slice(0, shape.sourceCount).join(), '--cluster-to', ids[TARGET]!]
+    const before = await Promise.all(nodes.map(processorSeconds))
+    const startedAt = performance.now()
+    const { code, stderr } = await tool(cluster, [
+      'reshard',
+      cluster.address(0),
+      ...ends,
+      '--cluster-slots',
+      String(slotCount),
+      '--cluster-yes',
+    ])
+    const seconds = (performance.now() - startedAt) / 1000
+    const used = (await Promise.all(nodes.map(processorSeconds))).map((after, index) => after - before[index]!)
+    const arrived = await nodes[TARGET]!.call('dbsize')
+    if (code !== 0 || arrived !== slotCount * shape.keysPerSlot)
+      throw new Error(`exit ${code}, and ${String(arrived)} keys arrived: ${stderr}`)
+    return { seconds, serverSeconds: used.reduce((sum, one) => sum + one), targetSeconds: used[TARGET]! }
   } finally {
-    await Promise.all(clusters.map((cluster) => cluster.stop()))
+    await cluster.stop()
   }
+}
+
+async function processorSeconds(node: TestNode): Promise<number> {
+  const times = (await node.text('info', 'cpu')).matchAll(/^used_cpu_(?:sys|user):([\d.]+)/gm)
+  return [...times].reduce((sum, [, seconds]) => sum + Number(seconds), 0)
 }
 
 function fill(
