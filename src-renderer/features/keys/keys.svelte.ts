@@ -24,6 +24,8 @@ export class Keys {
   sortedBy = $state<KeyMeasure>()
   /** 0 for never. */
   refreshEveryS = $state<(typeof REFRESH_INTERVALS_S)[number]>(0)
+  /** Goes up when the user chooses the key that is open already, which is then read again. */
+  reopenCount = $state(0)
   /** What the open key is to ask as soon as it is read. */
   wanted = $state.raw<{ readonly name: string; readonly what: KeyDialog } | undefined>(undefined)
   /** The latest searches, newest first. Names may be anybody's data, so they are not stored. */
@@ -69,6 +71,7 @@ export class Keys {
   }
 
   set opened(name: string | undefined) {
+    if (name !== undefined && name === this.opened) this.reopenCount++
     this.#opened.set(this.#around.connections.shownId, name)
   }
 

@@ -49,6 +49,8 @@ export class CommandDraft {
 
   async read(file: File): Promise<Text | undefined> {
     const { bridge } = this.#around
+    // The last run could be taken for that of the file.
+    if (!this.isBusy && !this.isCutOff) [this.plan, this.report] = [undefined, undefined]
     // One byte more is enough for the refusal.
     const sent = await sendFile(bridge, file.slice(0, MAX_EDITED_BYTES + 1))
     const read = sent.ok ? await bridge.call('commands.readFile', { transfer: sent.value }) : sent

@@ -46,7 +46,12 @@
 
   async function save() {
     if (draft === undefined || !canSave) return
-    if (isUnchanged(draft) && rival === undefined) return void (open.draft = undefined)
+    if (isUnchanged(draft) && rival === undefined) {
+      // Nothing is written, so the panel has to show what the server has by now.
+      const key = open
+      key.draft = undefined
+      return key.refresh()
+    }
     isBusy = true
     const [key, saved] = [open, onsaved]
     const answer = await key.save(draft, rival?.version ?? draft.version, () => {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount, untrack } from 'svelte'
+  import { onDestroy, untrack } from 'svelte'
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
   import CopyButton from '../../../ui/CopyButton.svelte'
   import EmptyState from '../../../ui/EmptyState.svelte'
@@ -67,12 +67,14 @@
     return () => clearInterval(timer)
   })
 
-  onMount(() => {
-    void open.refresh()
-    return () => {
-      isShown = false
-      open.close()
-    }
+  $effect(() => {
+    void keys.reopenCount
+    untrack(() => open.isRowEdited || void open.refresh())
+  })
+
+  onDestroy(() => {
+    isShown = false
+    open.close()
   })
 </script>
 

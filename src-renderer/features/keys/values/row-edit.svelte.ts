@@ -73,7 +73,11 @@ export class RowEdit {
   async save(): Promise<void> {
     if (this.current === undefined || this.isBusy) return
     const { place, seen, text } = this.current
-    if (this.text === textOf(seen)) return this.end()
+    if (this.text === textOf(seen)) {
+      // Nothing is written, so the row has to show what the server has by now.
+      this.end()
+      return this.#open.refresh()
+    }
     const edit: Edit =
       place.type === 'zset'
         ? { kind: 'score', name: place.name, seenScore: seen.score!, score: this.text.trim() }
