@@ -212,7 +212,8 @@ describe('MIGRATE to a target that misbehaves', () => {
     await ours.redis.set('a', '1')
     await expect(migrate(ours, port, 'a', 0, 300)).rejects.toThrow('IOERR error or timeout writing to target instance')
     await expect(ours.redis.call('MIGRATE', '', port, 'a', 0, 300)).rejects.toThrow('connecting to the client')
-    await expect(ours.redis.call('MIGRATE', 'nosuch.invalid', port, 'a', 0, 300)).rejects.toThrow(
+    // A name with an empty label fails without a question to a name server, whose answer is not ours to choose.
+    await expect(ours.redis.call('MIGRATE', 'no..such', port, 'a', 0, 300)).rejects.toThrow(
       'IOERR error or timeout connecting to the client',
     )
   })
