@@ -16,6 +16,17 @@ export function withAdoptedStyles(build: () => void): void {
   }
 }
 
+/**
+ * xterm.js colours selected cells, and those with an RGB colour, through the style attribute, which the policy blocks too.
+ * From this call on, that attribute of a span is set through its style object.
+ */
+export function allowCellStyles(): void {
+  HTMLSpanElement.prototype.setAttribute = function (name, value) {
+    if (name === 'style') this.style.cssText = value
+    else Element.prototype.setAttribute.call(this, name, value)
+  }
+}
+
 function adoptedStyleElement(): HTMLElement {
   const sheet = new CSSStyleSheet()
   const element = document.createElement('span')

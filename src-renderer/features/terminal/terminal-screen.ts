@@ -2,7 +2,7 @@ import { FitAddon } from '@xterm/addon-fit'
 import { Unicode11Addon } from '@xterm/addon-unicode11'
 import { type ITheme, Terminal } from '@xterm/xterm'
 import type { TerminalScreen } from '../../app/session-wires.ts'
-import { withAdoptedStyles } from './adopted-styles.ts'
+import { allowCellStyles, withAdoptedStyles } from './adopted-styles.ts'
 import { takeTextWithoutKeys } from './text-without-keys.ts'
 
 export interface ScreenOptions {
@@ -57,6 +57,7 @@ export class TerminalScreenView implements TerminalScreen {
     // Server output must not resize, move or query the window either (XTWINOPS).
     this.#terminal.parser.registerCsiHandler({ final: 't' }, () => true)
     this.#terminal.loadAddon(this.#fit)
+    allowCellStyles()
     withAdoptedStyles(() => this.#terminal.open(host))
     const { textarea } = this.#terminal
     textarea?.setAttribute('aria-label', options.label)

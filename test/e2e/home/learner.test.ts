@@ -46,6 +46,14 @@ describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real brows
     )
   })
 
+  it('selects a word in the terminal and sees it in the colour of a selection', async () => {
+    const screen = page.locator('[data-testid=terminal]:visible .xterm-screen')
+    await screen.dblclick({ position: { x: 20, y: 8 } })
+    const selected = screen.locator('.xterm-rows .xterm-decoration-top').first()
+    expect(await selected.evaluate((cell) => getComputedStyle(cell).backgroundColor)).toBe('rgb(191, 224, 214)')
+    expect(workbench.problems).toEqual([])
+  })
+
   it('finds out of the terminal by keyboard, and back', async () => {
     await page.locator('[data-testid=terminal]:visible').click()
     expect(await page.locator('.way-out').innerText()).toContain('Ctrl `')
