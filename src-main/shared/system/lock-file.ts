@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { constants, copyFileSync, linkSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { constants, copyFileSync, linkSync, lstatSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { isStillAlive, type ProcessMark } from './living-process.ts'
 
 /**
@@ -8,17 +8,16 @@ import { isStillAlive, type ProcessMark } from './living-process.ts'
  */
 export function takeLockFile<Holder extends ProcessMark>(path: string, holder: Holder): Holder | undefined {
   while (!create(path, holder)) {
-    const other = livingHolder<Holder>(path)
+    const text = readLock(path)
+    const other = text === undefined ? undefined : (livingIn<Holder>(text) ?? removeDead(path, holder))
     if (other !== undefined) return other
-    removeDead(path)
   }
   return undefined
 }
 
 /** What the process that holds the lock file wrote into it; undefined if there is no such file or no such process. */
 export function livingHolder<Holder extends ProcessMark>(path: string): Holder | undefined {
-  const holder = readHolder<Holder>(path)
-  return typeof holder?.pid === 'number' && isStillAlive(holder) ? holder : undefined
+  return livingIn<Holder>(readLock(path) ?? '')
 }
 
 /**
@@ -57,21 +56,43 @@ function putInPlace(draft: string, path: string): boolean {
 
 const isThere = (error: unknown): boolean => (error as NodeJS.ErrnoException).code === 'EEXIST'
 
-/** If two processes find the same dead lock, the second may move away the new lock of the first. Then it puts that back. */
-function removeDead(path: string): void {
-  const aside = `${path}.${randomUUID()}.dead`
+/**
+ * Removes a dead lock under a second lock. Two processes that find the same one could otherwise remove each other's new lock.
+ * @returns the process that is removing it already, in order to take it
+ */
+function removeDead<Holder extends ProcessMark>(path: string, holder: Holder): Holder | undefined {
+  const guard = `${path}.removing`
+  const remover = takeLockFile(guard, holder)
+  if (remover !== undefined) return remover
   try {
-    renameSync(path, aside)
-  } catch {
-    return // Somebody else has removed it.
+    const text = readLock(path)
+    // A holder may free the lock and end while it is looked up. Then the file is gone, or is the next holder's.
+    if (text !== undefined && livingIn(text) === undefined && readLock(path) === text) rmSync(path, { force: true })
+    return undefined
+  } finally {
+    rmSync(guard, { force: true })
   }
-  if (livingHolder(aside) !== undefined) putInPlace(aside, path)
-  rmSync(aside)
 }
 
-function readHolder<Holder>(path: string): Holder | undefined {
+function livingIn<Holder extends ProcessMark>(text: string): Holder | undefined {
+  const holder = parseHolder<Holder>(text)
+  return typeof holder?.pid === 'number' && isStillAlive(holder) ? holder : undefined
+}
+
+/** @returns undefined if there is no such file */
+function readLock(path: string): string | undefined {
   try {
-    return JSON.parse(readFileSync(path, 'utf8')) as Holder
+    return readFileSync(path, 'utf8')
+  } catch (error) {
+    // One that cannot be read names nobody, and neither does a link that leads nowhere.
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') return ''
+    return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true ? '' : undefined
+  }
+}
+
+function parseHolder<Holder>(text: string): Holder | undefined {
+  try {
+    return JSON.parse(text) as Holder
   } catch {
     return undefined
   }
