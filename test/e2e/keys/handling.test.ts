@@ -349,6 +349,11 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
       await picturesOf(page, 'expiry-changed')
       await answer()
       expect(await shop.client.ttl('stale')).toBeGreaterThan(3000)
+      await click('value-expiry')
+      await shop.client.del('stale')
+      await press('value-dialog-submit')
+      await shows('value-dialog-problem', 'no longer there')
+      await page.keyboard.press('Escape')
     })
 
     it('positions, bitmaps, HyperLogLogs, arrays and vector sets show as what they are', async () => {

@@ -33,7 +33,8 @@
       ? bridge.call('values.head', open.address)
       : bridge.call('values.open', { ...open.address, place: { type: 'hash', name: field }, format: 'text' }))
     if (!read.ok) return { outcome: 'refused', message: read.message }
-    const nowMs = (read.value?.ttlMs ?? -1) < 0 ? undefined : read.value?.ttlMs
+    if (read.value === null || ('type' in read.value && read.value.type === 'none')) return { outcome: 'gone' }
+    const nowMs = (read.value.ttlMs ?? -1) < 0 ? undefined : read.value.ttlMs
     const isAsShown = (nowMs === undefined) === (chosenMs === undefined)
     if (!isAsShown) [newer, chosenMs] = [{ ttlMs: nowMs }, nowMs]
     await open.refresh()
