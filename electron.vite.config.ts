@@ -214,8 +214,16 @@ export default defineConfig({
       rolldownOptions: {
         input: { index: at('src-renderer/index.html') },
         checks: { bundlerTimings: false },
-        // One chunk keeps the styles of the first page in the order of their imports.
-        output: { codeSplitting: { groups: [{ name: 'page', tags: ['$initial'] }] } },
+        output: {
+          codeSplitting: {
+            groups: [
+              // Svelte creates an Error as it loads. With a debugger attached, V8 then parses that whole chunk again.
+              { name: 'svelte', test: /node_modules[/\\]svelte[/\\]/ },
+              // One chunk keeps the styles of the first page in the order of their imports.
+              { name: 'page', tags: ['$initial'] },
+            ],
+          },
+        },
       },
     },
   },

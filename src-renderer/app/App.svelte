@@ -80,7 +80,7 @@
   onpagehide={() => app.keepVisit()}
   onbeforeunload={askBeforeLeaving}
   onpopstate={(event) => back.went(event.state)}
-  bind:innerWidth={layout.windowWidth}
+  onresize={() => (layout.windowWidth = innerWidth)}
   onkeydowncapture={(event) => runShortcut(event, app)}
   ondragover={allowFiles}
   ondrop={(event) => void takeFiles(event, app)}
