@@ -1,39 +1,52 @@
-/** Who reports one node as failing, and when each of them last did. */
-export class FailureReports<Reporter> {
-  /** Times are counted from here, because V8 stores a small number in place and gives a large one an object of its own. */
-  readonly #baseMs: number
-  readonly #reportedMs = new Map<Reporter, number>()
+const NO_REPORT = Infinity
+const FIRST_CAPACITY = 8
+
+/**
+ * Who reports one node as failing, and when each of them last did. A simulated cluster of a thousand has 36 million reports, so
+ * they are times in an array, by the number of the reporter.
+ */
+export class FailureReports {
+  #size = 0
+  #reportedMs = new Float64Array(FIRST_CAPACITY).fill(NO_REPORT)
   /** No report is older. Until this one expires, there is no need to go through the hundreds of a large cluster. */
   #oldestMs = Infinity
 
-  constructor(nowMs: number) {
-    this.#baseMs = nowMs
-  }
-
   get size(): number {
-    return this.#reportedMs.size
+    return this.#size
   }
 
   /** Returns whether the reporter is a new one. */
-  add(reporter: Reporter, nowMs: number): boolean {
-    const sizeBefore = this.size
-    this.#reportedMs.set(reporter, nowMs - this.#baseMs)
-    this.#oldestMs = Math.min(this.#oldestMs, nowMs)
-    return this.size > sizeBefore
+  add(reporter: number, nowMs: number): boolean {
+    while (reporter >= this.#reportedMs.length) this.#grow()
+    const isNew = this.#reportedMs[reporter] === NO_REPORT
+    this.#reportedMs[reporter] = nowMs
+    if (nowMs < this.#oldestMs) this.#oldestMs = nowMs
+    if (isNew) this.#size++
+    return isNew
   }
 
   /** Returns whether there was such a report. */
-  delete(reporter: Reporter): boolean {
-    return this.#reportedMs.delete(reporter)
+  delete(reporter: number): boolean {
+    if (reporter >= this.#reportedMs.length || this.#reportedMs[reporter] === NO_REPORT) return false
+    this.#reportedMs[reporter] = NO_REPORT
+    this.#size--
+    return true
   }
 
   expireBefore(limitMs: number): void {
     if (this.#oldestMs >= limitMs) return
-    this.#oldestMs = Infinity
-    for (const [reporter, sinceBaseMs] of this.#reportedMs) {
-      const reportedMs = this.#baseMs + sinceBaseMs
-      if (reportedMs < limitMs) this.#reportedMs.delete(reporter)
-      else this.#oldestMs = Math.min(this.#oldestMs, reportedMs)
+    let oldestMs = Infinity
+    for (let reporter = 0; reporter < this.#reportedMs.length; reporter++) {
+      const reportedMs = this.#reportedMs[reporter]!
+      if (reportedMs < limitMs) this.delete(reporter)
+      else oldestMs = Math.min(oldestMs, reportedMs)
     }
+    this.#oldestMs = oldestMs
+  }
+
+  #grow(): void {
+    const larger = new Float64Array(2 * this.#reportedMs.length).fill(NO_REPORT)
+    larger.set(this.#reportedMs)
+    this.#reportedMs = larger
   }
 }

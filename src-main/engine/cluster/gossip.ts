@@ -40,14 +40,15 @@ const named = ({ id, nodename }: ClusterNode): string => (nodename === '' ? id :
 
 function hearVerdict(step: Step, sender: ClusterNode, node: ClusterNode, entry: GossipEntry): void {
   if (entry.flags & SUSPECT) {
-    node.failReports ??= new FailureReports(step.nowMs)
-    if (node.failReports.add(sender, step.nowMs)) {
+    node.failReports ??= new FailureReports()
+    sender.reporterNumber ??= step.state.reporterCount++
+    if (node.failReports.add(sender.reporterNumber, step.nowMs)) {
       step.log('verbose', `Node ${named(sender)} reported node ${named(node)} as not reachable.`)
     }
     markFailedIfQuorum(step, node)
     return
   }
-  if (node.failReports?.delete(sender)) {
+  if (sender.reporterNumber !== undefined && node.failReports?.delete(sender.reporterNumber)) {
     step.log('verbose', `Node ${named(sender)} reported node ${named(node)} is back online.`)
   }
 }

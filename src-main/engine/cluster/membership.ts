@@ -21,7 +21,7 @@ export function addNode(step: Step, node: ClusterNode): void {
 export function removeNode(step: Step, node: ClusterNode): void {
   const { state } = step
   dropSlots(step, node)
-  for (const other of state.nodes) other.failReports?.delete(node)
+  if (node.reporterNumber !== undefined) for (const other of state.nodes) other.failReports?.delete(node.reporterNumber)
   for (const replica of node.replicas) replica.replicaOf = undefined
   if (node.replicaOf) removeReplica(node.replicaOf, node)
   state.nodes.delete(node)

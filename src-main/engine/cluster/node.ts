@@ -14,7 +14,7 @@ export class ClusterNode {
   pingSentMs = 0
   pongReceivedMs = 0
   /** Undefined until the first report. */
-  failReports: FailureReports<ClusterNode> | undefined = undefined
+  failReports: FailureReports | undefined = undefined
   lastInPingGossip = 0
   link: ClusterLink | undefined = undefined
   ip = ''
@@ -28,6 +28,8 @@ export class ClusterNode {
   supervisedAtTick = 0
   inboundLink: ClusterLink | undefined = undefined
   dataReceivedMs = 0
+  /** Under which its reports about others are kept. Undefined until its first. */
+  reporterNumber: number | undefined = undefined
   configEpoch = 0n
   offset = 0n
   #slotCount = 0

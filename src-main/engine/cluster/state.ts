@@ -82,6 +82,8 @@ export interface ClusterState {
   readonly counts: MessageCounts
   /** Nodes with the PFAIL flag. Every heartbeat reports all of them. */
   readonly suspects: Set<ClusterNode>
+  /** How many nodes have a `reporterNumber`, or have had one. */
+  reporterCount: number
   readonly supervision: Supervision
   /** How replicas are spread over primaries. Undefined after a change, until it is counted again. */
   replicaSpread: ReplicaSpread | undefined
@@ -142,6 +144,7 @@ export function createState(myself: ClusterNode, startedWithSlots: boolean): Clu
     },
     counts: { sent: new Map(), received: new Map() },
     suspects: new Set(),
+    reporterCount: 0,
     supervision: new Supervision(),
     replicaSpread: undefined,
     savedMs: -Infinity,

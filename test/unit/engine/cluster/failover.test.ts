@@ -208,10 +208,9 @@ describe('failure detection', () => {
     const cluster = started(12)
     const observer = cluster.at(7000).core
     const suspect = observer.node(cluster.at(7001).core.myself.id)
-    const reporter = observer.node(cluster.at(7002).core.myself.id)
-    if (!suspect || !reporter) throw new Error('the nodes know each other')
-    suspect.failReports ??= new FailureReports(cluster.nowMs)
-    suspect.failReports.add(reporter, cluster.nowMs)
+    if (!suspect) throw new Error('the nodes know each other')
+    suspect.failReports ??= new FailureReports()
+    suspect.failReports.add(0, cluster.nowMs)
     const at = (nowMs: number): number => observer.failureReports(suspect, { nowMs, random: cluster.at(7000).random })
     expect(at(cluster.nowMs + 2000)).toBe(1)
     expect(at(cluster.nowMs + 2001)).toBe(0)

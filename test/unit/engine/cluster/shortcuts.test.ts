@@ -107,10 +107,10 @@ describe('the table of nodes', () => {
 
 describe('failure reports', () => {
   it('expire as if each were looked at every time, also when the clock goes back', () => {
-    const action = fc.tuple(fc.constantFrom('add', 'delete', 'expire'), fc.nat(4), fc.nat(20))
+    const action = fc.tuple(fc.constantFrom('add', 'delete', 'expire'), fc.constantFrom(0, 1, 7, 8, 500), fc.nat(20))
     fc.assert(
       fc.property(fc.array(action, { minLength: 20, maxLength: 60 }), (actions) => {
-        const reports = new FailureReports<number>(10)
+        const reports = new FailureReports()
         const plain = new Map<number, number>()
         for (const [kind, reporter, atMs] of actions) {
           if (kind === 'add') {
