@@ -1,18 +1,14 @@
 import type { Bytes } from '../../shared/bytes.ts'
-import { keySlot } from '../../shared/key-slot.ts'
 import { formatAddress } from '../../shared/address.ts'
 import { exactText } from '../../shared/quoting/exact-text.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { bulkMessages } from '../messages/bulk.ts'
 import type { Outcome, Problem, Tally } from './bulk-data.ts'
+import { KEY_CODE_BYTES, KeyCodes } from './key-codes.ts'
 import type { Result } from './trouble.ts'
 
 const OUTCOMES: readonly Outcome[] = ['done', 'gone', 'skipped', 'failed', 'unknown']
 const LIMITS = { memoryBytes: 128 * 1024 * 1024, failures: 50_000, others: 10_000 }
-/** About what a remembered key takes beside its name. */
-const ENTRY_BYTES = 64
-/** One large map would hold up the thread each time it grows. */
-const MAP_COUNT = 64
 const MAX_NAME_BYTES = 500
 const TAKEN = -1
 
@@ -47,7 +43,7 @@ export class Ledger {
   readonly #rows: Row[] = []
   readonly #rowByAddress = new Map<string, Row>()
   /** For each key, its row and its outcome in one number. */
-  readonly #known = Array.from({ length: MAP_COUNT }, () => new Map<Bytes, number>())
+  readonly #known = new KeyCodes()
   #knownBytes = 0
   /** By key or line. They are apart so that many skipped keys don't crowd out a failure. */
   readonly #failures = new Map<Bytes | number, Entry>()
@@ -93,19 +89,19 @@ export class Ledger {
 
   /** `taken` while the key is being worked on. */
   stateOf(key: Bytes): Outcome | 'taken' | undefined {
-    const code = this.#mapOf(key).get(key)
+    const code = this.#known.get(key)
     return code === undefined ? undefined : code === TAKEN ? 'taken' : outcomeOf(code)
   }
 
   /** For work that must not be done twice. @returns false if the key is being worked on, or needs no second try */
   take(key: Bytes): boolean {
-    const code = this.#mapOf(key).get(key)
+    const code = this.#known.get(key)
     if (code === undefined) this.#remember(key, TAKEN)
     return code === undefined || (code !== TAKEN && ['failed', 'unknown'].includes(outcomeOf(code)))
   }
 
   record(key: Bytes, node: NodeLabel | undefined, { outcome, reason = '' }: Result): void {
-    const code = this.#mapOf(key).get(key) ?? TAKEN
+    const code = this.#known.get(key) ?? TAKEN
     if (code !== TAKEN) {
       const before = outcomeOf(code)
       // A later failure says nothing about what an earlier command did.
@@ -140,7 +136,7 @@ export class Ledger {
 
   /** Lists a key that still matches after a delete, unless it is listed with a better reason. */
   recordLeft(key: Bytes, node: NodeLabel): void {
-    const code = this.#mapOf(key).get(key)
+    const code = this.#known.get(key)
     if (
       this.#failures.has(key) ||
       this.#others.has(key) ||
@@ -153,20 +149,15 @@ export class Ledger {
 
   /** Frees the names. The counts and the list stay. */
   close(): void {
-    for (const map of this.#known) map.clear()
-  }
-
-  #mapOf(key: Bytes): Map<Bytes, number> {
-    return this.#known[keySlot(key) % MAP_COUNT]!
+    this.#known.clear()
   }
 
   #remember(key: Bytes, code: number): void {
-    const map = this.#mapOf(key)
-    if (!map.has(key)) {
+    if (this.#known.get(key) === undefined) {
       if (this.#knownBytes >= this.#limits.memoryBytes) return void (this.hasForgotten = true)
-      this.#knownBytes += key.length + ENTRY_BYTES
+      this.#knownBytes += key.length + KEY_CODE_BYTES
     }
-    map.set(key, code)
+    this.#known.set(key, code)
   }
 
   #list(id: Bytes | number, entry: Entry): void {

@@ -42,7 +42,7 @@ describe('the ledger of a job', () => {
   })
 
   it('goes on counting beyond its limits, and says so', () => {
-    const ledger = new Ledger({ memoryBytes: 400, failures: 2, others: 1 })
+    const ledger = new Ledger({ memoryBytes: 200, failures: 2, others: 1 })
     for (const key of 'abcde') ledger.record(key, node(1), { outcome: 'skipped' })
     for (const key of 'vwxyz') ledger.record(key, node(1), { outcome: 'failed' })
     expect([
