@@ -12,6 +12,8 @@ import { ignoreRepeatedInput } from './ui/repeated-input.ts'
 const target = document.getElementById('app')
 if (target === null) throw new Error('index.html has no #app')
 ignoreRepeatedInput(document)
+// Where CodeMirror finds this, it parses for 100 ms at a time unless there is input. Otherwise it keeps to the browser's idle time.
+Object.defineProperty(navigator, 'scheduling', { value: undefined })
 
 // Running the modules and building the first page are two tasks, since together they take a slow machine a tenth of a second.
 setTimeout(() => mount(AppRoot, { target, props: { app: new App(connectBridge()) } }))

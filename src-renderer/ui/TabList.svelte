@@ -26,11 +26,14 @@
     event.currentTarget.querySelectorAll<HTMLElement>('[role=tab]')[tabs.indexOf(next)]?.focus()
   }
 
-  /** The tabs scroll where they don't fit. */
+  /** The tabs scroll where they don't fit. Measuring them before the frame would lay out the page once more. */
   function bringIntoSight(tab: HTMLElement) {
-    const list = tab.parentElement
-    if (list !== null && list.scrollWidth > list.clientWidth)
-      tab.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+    const frame = requestAnimationFrame(() => {
+      const list = tab.parentElement
+      if (list !== null && list.scrollWidth > list.clientWidth)
+        tab.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+    })
+    return () => cancelAnimationFrame(frame)
   }
 </script>
 

@@ -4,6 +4,7 @@
   import EmptyState from '../../ui/EmptyState.svelte'
   import Failure from '../../ui/Failure.svelte'
   import Icon from '../../ui/Icon.svelte'
+  import { nextTask } from '../../ui/next-task.ts'
   import { CHARTS, formatTimeOfDay } from './metric-charts.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
   import { historyOf } from '../change/change-history.ts'
@@ -25,7 +26,6 @@
   const events = $derived(
     eventsIn(charts.range, app.timeLine.of(connection.connectionId).entries, { changes, jobs }, app.messages),
   )
-  const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve))
 
   onMount(() => {
     void app.timeLine.load(connection.connectionId)

@@ -21,16 +21,22 @@
         input: (data) => terminals.input(tabId, data),
         resize: (columns, rows) => terminals.resize(tabId, columns, rows),
       })
-      screen = view
-      if (tab.before !== undefined && tab.before.lines.length > 0) view.write(`${tab.before.lines.join('\r\n')}\r\n`)
       const forget = app.screens.add(tabId, view)
-      view.whenSized((columns, rows) => void terminals.startSession(tab, view, { columns, rows }, app.language.tag))
+      // Opening the screen and fitting it would be one long task.
+      const timer = setTimeout(() => begin(view))
       return () => {
+        clearTimeout(timer)
         forget()
         view.dispose()
         screen = undefined
       }
     })
+  }
+
+  function begin(view: TerminalScreenView) {
+    screen = view
+    if (tab.before !== undefined && tab.before.lines.length > 0) view.write(`${tab.before.lines.join('\r\n')}\r\n`)
+    view.whenSized((columns, rows) => void terminals.startSession(tab, view, { columns, rows }, app.language.tag))
   }
 
   function reopen() {
@@ -50,9 +56,10 @@
   $effect(() => {
     const { focusRequests } = terminals
     const isShown = active && app.layout.dockTab === 'terminal'
+    if (screen === undefined) return
     // A dialog that closes gives the focus back to where it was, unless the terminal was asked for meanwhile.
     if (isShown && app.layout.dialog !== undefined) return
-    if (isShown && (!wasShown || servedRequests !== focusRequests)) screen?.focus()
+    if (isShown && (!wasShown || servedRequests !== focusRequests)) screen.focus()
     wasShown = isShown
     servedRequests = focusRequests
   })

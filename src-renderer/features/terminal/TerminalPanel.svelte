@@ -1,6 +1,7 @@
 <script lang="ts">
   import EmptyState from '../../ui/EmptyState.svelte'
   import Icon from '../../ui/Icon.svelte'
+  import { nextTask } from '../../ui/next-task.ts'
   import ShardBadge from '../../ui/ShardBadge.svelte'
   import { displayAddress } from '../../../src-main/shared/address.ts'
   import { nodeAt, shardOf } from '../topology/shard-groups.ts'
@@ -9,11 +10,15 @@
   import { TERMINAL_KEYS } from '../../app/palette/shortcuts.ts'
   import AnswersPanel from './AnswersPanel.svelte'
   import NewTerminal from './NewTerminal.svelte'
+  import type Pane from './TerminalPane.svelte'
   import TerminalTools from './TerminalTools.svelte'
 
   const app = getApp()
   const text = $derived(app.messages.terminal)
   const { terminals } = app
+  let loading: Promise<{ default: typeof Pane }> | undefined
+  /** Running xterm's module and opening its first screen are two tasks. */
+  const loadPane = () => (loading ??= import('./TerminalPane.svelte').finally(nextTask))
   const connection = $derived(app.connections.selected)
 
   const insights = app.terminalInsights
@@ -104,7 +109,7 @@
       <div class="panes">
         {#each terminals.tabs as tab (tab.tabId)}
           <!-- Loaded with the first terminal: xterm is a quarter of all scripts, and the page is there sooner without it. -->
-          {#await import('./TerminalPane.svelte') then { default: TerminalPane }}
+          {#await loadPane() then { default: TerminalPane }}
             <TerminalPane {tab} active={tab.tabId === terminals.activeId} />
           {:catch error}
             {#if tab.tabId === terminals.activeId}

@@ -63,10 +63,17 @@
   const shownTrace = $derived(show.trace ?? selectedTrace)
   const legs = $derived(shownTrace === undefined ? [] : hopLegs(shownTrace, topology, layout))
   const visited = $derived(new Set(legs.map((leg) => leg.nodeId)))
+
+  /** `bind:clientWidth` would measure at once, and so build the graph in the task that builds all around it. */
+  function measureInFrame(canvas: HTMLElement) {
+    const observer = new ResizeObserver(() => ([width, height] = [canvas.clientWidth, canvas.clientHeight]))
+    observer.observe(canvas, { box: 'border-box' })
+    return () => observer.disconnect()
+  }
 </script>
 
 {#if boxes.some(({ form }) => form === 'chip')}<MarkedNodes {topology} />{/if}
-<div class="canvas" bind:clientWidth={width} bind:clientHeight={height}>
+<div class="canvas" {@attach measureInFrame}>
   {#if width > 0}
     <!-- A click on the background only clears the selection. All nodes and shards can be reached with the keyboard. -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->

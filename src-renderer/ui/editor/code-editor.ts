@@ -36,15 +36,20 @@ export function appended(text: Text | undefined, piece: string): Text {
 export class CodeEditor {
   readonly #view: EditorView
   readonly #lock = new Compartment()
+  readonly #jsonTimer: ReturnType<typeof setTimeout> | undefined
 
   /** It lives in a shadow root, where its styles need no `<style>` element, which the page's security policy forbids. */
   constructor(host: HTMLElement, options: EditorOptions) {
     const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
     const { text: doc, earlier } = options
     const undone = earlier === undefined ? [] : historyField.init(() => earlier.field(historyField))
-    const extensions = [this.#lock.of([]), undone, extensionsOf(options)]
+    const language = new Compartment()
+    const extensions = [this.#lock.of([]), undone, extensionsOf(options, language.of([]))]
     const state = EditorState.create({ doc, extensions, ...(earlier && { selection: earlier.selection }) })
     this.#view = new EditorView({ state, root, parent: root })
+    // The first parse is a task of its own.
+    if (options.isJson === true)
+      this.#jsonTimer = setTimeout(() => this.#view.dispatch({ effects: language.reconfigure(jsonExtensions()) }))
   }
 
   get state(): EditorState {
@@ -93,6 +98,7 @@ export class CodeEditor {
   }
 
   destroy(): void {
+    clearTimeout(this.#jsonTimer)
     this.#view.destroy()
   }
 }
@@ -106,7 +112,11 @@ function typeOverSelection(event: InputEvent, view: EditorView): boolean {
   return true
 }
 
-function extensionsOf(options: EditorOptions): Extension {
+function jsonExtensions(): Extension {
+  return [json(), syntaxHighlighting(HIGHLIGHTS), foldGutter(), bracketMatching(), indentOnInput(), shownEscapes]
+}
+
+function extensionsOf(options: EditorOptions, language: Extension): Extension {
   const submit = { key: 'Mod-Enter', run: () => (options.onsubmit(), true) }
   return [
     THEME,
@@ -117,9 +127,7 @@ function extensionsOf(options: EditorOptions): Extension {
     EditorView.lineWrapping,
     EditorView.domEventHandlers({ beforeinput: typeOverSelection }),
     options.extension ?? [],
-    options.isJson === true
-      ? [json(), syntaxHighlighting(HIGHLIGHTS), foldGutter(), bracketMatching(), indentOnInput(), shownEscapes]
-      : [],
+    language,
     keymap.of([submit, ...defaultKeymap, ...historyKeymap, ...searchKeymap, ...foldKeymap]),
     EditorState.phrases.of(options.phrases),
     EditorView.contentAttributes.of({ 'aria-label': options.label, 'data-testid': options.testId, tabindex: '0' }),

@@ -1,6 +1,7 @@
 <script lang="ts">
   import Icon from '../../../ui/Icon.svelte'
   import EmptyState from '../../../ui/EmptyState.svelte'
+  import { nextTask } from '../../../ui/next-task.ts'
   import { trialWords } from '../../learn/trial-words.ts'
   import { shardOf } from '../shard-groups.ts'
   import { getApp } from '../../../app/app-state.svelte.ts'
@@ -38,6 +39,12 @@
     if (trace) return text.trace
     if (topology === undefined || topology.kind === 'cluster') return text.cluster
     return app.messages.connect.kind[topology.kind]
+  })
+
+  /** The first snapshot also builds the graph, and both together would be one long task. */
+  let isGraphBuilt = $state(false)
+  $effect(() => {
+    if (topology !== undefined && !isGraphBuilt) void nextTask().then(() => (isGraphBuilt = true))
   })
 </script>
 
@@ -84,7 +91,7 @@
       {#key shownTrial}<TrialDetails trial={shownTrial} {connection} />{/key}
     {:else if trace}
       <TraceDetails {trace} {topology} />
-    {:else}
+    {:else if isGraphBuilt}
       {#key connection.connectionId}
         <ClusterDetails {topology} {connection} />
       {/key}
