@@ -6,7 +6,7 @@ import { valueMessages } from '../keys/messages/value.ts'
 const MAX_BYTES = 48 * 1024 * 1024
 const MAX_TRANSFERS = 8
 const KEPT_MS = 60_000
-const PIECE_BYTES = 512 * 1024
+const PIECE_BYTES = 128 * 1024
 
 interface Transfer {
   readonly pieces: Buffer[]
@@ -19,8 +19,9 @@ export class Transfers {
   readonly #open = new Map<string, Transfer>()
 
   /** @returns what the page fetches it by */
-  offer(text: string): { readonly transferId: string; readonly sizeBytes: number } {
-    const [transferId, bytes] = [this.#begin(), Buffer.from(text)]
+  offer(text: string | Uint8Array): { readonly transferId: string; readonly sizeBytes: number } {
+    const transferId = this.#begin()
+    const bytes = typeof text === 'string' ? Buffer.from(text) : Buffer.from(text.buffer, text.byteOffset, text.length)
     this.#get(transferId).pieces.push(bytes)
     return { transferId, sizeBytes: bytes.length }
   }

@@ -31,6 +31,8 @@ const USUAL_LIMITS: SearchLimits = { firstKeyCount: 100_000, mostKeyCount: 2_000
 /** So few keys are shown with their folders open. */
 const FEW_KEYS = 30
 const NAMES_A_TURN = 10_000
+/** For each shard. Sorting a name in among a million takes about 10 µs. */
+const NEW_NAMES_A_TURN = 250
 
 /** One search, and the keys that it has found. They stay here; the page only gets the rows in sight. */
 export class KeySearch {
@@ -204,7 +206,14 @@ export class KeySearch {
     return type === undefined ? undefined : type !== 'none'
   }
 
-  #take(keys: readonly Bytes[]): void {
+  async #take(keys: readonly Bytes[]): Promise<void> {
+    for (let at = 0; at < keys.length; at += NEW_NAMES_A_TURN) {
+      if (at > 0) await nextTurn()
+      if (!this.#isStopped) this.#takeSome(keys.slice(at, at + NEW_NAMES_A_TURN))
+    }
+  }
+
+  #takeSome(keys: readonly Bytes[]): void {
     const { mostKeyCount, mostNameBytes } = this.#limits
     const hasRoom = (): boolean => this.tree.keyCount < mostKeyCount && this.#nameBytes < mostNameBytes
     if (this.#note(keys, hasRoom) < keys.length) {

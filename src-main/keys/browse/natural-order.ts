@@ -17,11 +17,12 @@ export function compareNaturally(one: Bytes, other: Bytes): number {
 
 /** Of two equal numbers, the one with more zeros in front is the first. */
 function compareNumbersAt(one: Bytes, other: Bytes, start: number): number {
-  const [oneFirst, otherFirst] = [afterZeros(one, start), afterZeros(other, start)]
+  const oneFirst = afterZeros(one, start)
+  const otherFirst = afterZeros(other, start)
   let order = 0
   for (let at = 0; ; at++) {
-    const [oneGoesOn, otherGoesOn] = [isDigitAt(one, oneFirst + at), isDigitAt(other, otherFirst + at)]
-    if (oneGoesOn !== otherGoesOn) return oneGoesOn ? 1 : -1
+    const oneGoesOn = isDigitAt(one, oneFirst + at)
+    if (oneGoesOn !== isDigitAt(other, otherFirst + at)) return oneGoesOn ? 1 : -1
     if (!oneGoesOn) return order || otherFirst - oneFirst
     order ||= one.charCodeAt(oneFirst + at) - other.charCodeAt(otherFirst + at)
   }

@@ -1,4 +1,6 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { replyBytes } from '../../resp/reply-value.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
 import { canBeSavedBack } from '../formats/editable.ts'
 import type { FormatChoice } from '../formats/format-data.ts'
@@ -77,9 +79,15 @@ async function findString(line: KeyLine, startByte: number): Promise<Found | und
     const found = await findRange(line, 0, WHOLE_BYTES + 1)
     if (found === undefined) return undefined
     if (found.bytes.length <= WHOLE_BYTES)
-      return { bytes: found.bytes, sizeBytes: found.bytes.length, version: versionOf(found.bytes) }
+      return { bytes: found.bytes, sizeBytes: found.bytes.length, version: await versionInOwnTurn(found.bytes) }
   }
   return findRange(line, startByte, STRETCH_BYTES)
+}
+
+/** Receiving megabytes, hashing them and passing them on would be one long task. */
+async function versionInOwnTurn(bytes: Bytes): Promise<string> {
+  await nextTurn()
+  return nextTurn(versionOf(bytes))
 }
 
 async function findRange(line: KeyLine, startByte: number, countBytes: number): Promise<Found | undefined> {
