@@ -14,6 +14,7 @@ import { ping } from './ping.ts'
 import { proxy } from './proxy.ts'
 import { router } from './router.ts'
 import { scale } from './scale.ts'
+import { simulator } from './simulator.ts'
 import { soak } from './soak.ts'
 import { start } from './start.ts'
 import { throughput } from './throughput.ts'
@@ -41,6 +42,7 @@ const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void
   migrate,
   scale,
   proxy,
+  simulator,
   drills,
   'write-loss': writeLoss,
   soak,
