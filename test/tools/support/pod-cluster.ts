@@ -58,7 +58,9 @@ export class Pod {
   /** It keeps the id that it had as a member. */
   async startAsOutsider(...extra: string[]): Promise<void> {
     this.#spawn(extra)
-    await until(`${this.address} answers`, () => this.call('DBSIZE'))
+    await until(`${this.address} answers`, () => this.call('DBSIZE')).catch((error: Error) => {
+      throw new Error(`${error.message}\nIts log:\n${this.log}`, { cause: error })
+    })
   }
 
   /** It loads an append-only file for over 100 s, and answers after every 1,000 commands. */
