@@ -1,4 +1,4 @@
-import { connect, type OnReadOpts, type Socket } from 'node:net'
+import { connect, type Socket } from 'node:net'
 
 /** How long an address may take before the next one is tried in parallel (RFC 8305, 5). */
 const HEAD_START_MS = 250
@@ -8,12 +8,7 @@ const HEAD_START_MS = 250
  * `autoSelectFamily` does cancel them, after 250 ms, so on a slow network only the last address gets a real chance.
  * @throws the error of the first failed attempt when all addresses have failed
  */
-export function firstToAnswer(
-  hosts: readonly string[],
-  port: number,
-  signal: AbortSignal,
-  onread?: OnReadOpts,
-): Promise<Socket> {
+export function firstToAnswer(hosts: readonly string[], port: number, signal: AbortSignal): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const open = new Set<Socket>()
     const waiting = [...hosts]
@@ -32,7 +27,7 @@ export function firstToAnswer(
       clearTimeout(headStart)
       const host = waiting.shift()
       if (host === undefined) return
-      const socket = connect({ host, port, onread })
+      const socket = connect({ host, port })
       open.add(socket)
       socket.once('connect', () => {
         socket.off('error', onError)
