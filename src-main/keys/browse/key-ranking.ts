@@ -5,9 +5,8 @@ import type { ScanSpeed } from '../../topology/connections/connections-data.ts'
 import { sendRouted } from '../../topology/connections/routed.ts'
 import type { KeyMeasure, RankingProgress } from './browse-data.ts'
 import { compareNaturally } from './natural-order.ts'
-import { SortedNames } from './sorted-names.ts'
+import { type NamePortions, SortedNames } from './sorted-names.ts'
 
-const KEYS_AT_ONCE = 1000
 const COMMANDS = { size: ['MEMORY', 'USAGE'], expiry: ['PTTL'] } as const
 const NEVER = Number.MAX_VALUE
 const UNKNOWN = Infinity
@@ -21,7 +20,7 @@ export class KeyRanking {
   readonly #weights = new Map<Bytes, number>()
   readonly #names = new SortedNames((one, other) => this.#compare(one, other))
   /** In portions, the next one last. */
-  readonly #waiting: (readonly Bytes[])[] = []
+  readonly #waiting: NamePortions[number][] = []
   /** Those that were deleted while they waited. */
   readonly #deleted = new Set<Bytes>()
   #unknownCount = 0
@@ -45,10 +44,14 @@ export class KeyRanking {
     return this.#names.at(rank)
   }
 
-  /** Also those that are here already, which then take their new place. */
+  /** One portion. Keys that are here already take their new place. */
   measure(keys: readonly Bytes[]): void {
-    for (let at = 0; at < keys.length; at += KEYS_AT_ONCE) this.#waiting.push(keys.slice(at, at + KEYS_AT_ONCE))
     if (this.#deleted.size > 0) for (const key of keys) this.#deleted.delete(key)
+    this.measureAll([() => keys])
+  }
+
+  measureAll(portions: NamePortions): void {
+    this.#waiting.push(...portions)
     if (!this.#isMeasuring) void this.#measureWaiting()
   }
 
@@ -64,7 +67,8 @@ export class KeyRanking {
   /** Never rejects. */
   async #measureWaiting(): Promise<void> {
     this.#isMeasuring = true
-    for (let keys = this.#waiting.pop(); keys !== undefined; keys = this.#waiting.pop()) {
+    while (this.#waiting.length > 0) {
+      const keys = this.#waiting.pop()!()
       const commands = keys.map((key) => ({ key, args: [...COMMANDS[this.by], key] }))
       const sent = await sendRouted(this.#cluster, commands, { speed: this.#speed() })
       for (const [at, key] of keys.entries())

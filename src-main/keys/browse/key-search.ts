@@ -12,6 +12,7 @@ import { KeyRanking } from './key-ranking.ts'
 import { MAX_PATTERN_CHARS, shownRow } from './key-rows.ts'
 import { KeyTree, type TreeRow } from './key-tree.ts'
 import { nameOfPattern, patternOfName } from './name-patterns.ts'
+import { SortedNames } from './sorted-names.ts'
 
 export interface SearchLimits {
   /** The scan pauses here, so that opening the list doesn't read all of a large cluster. */
@@ -30,7 +31,6 @@ export interface KeySearchOptions {
 const USUAL_LIMITS: SearchLimits = { firstKeyCount: 100_000, mostKeyCount: 2_000_000, mostNameBytes: 256 * 2 ** 20 }
 /** So few keys are shown with their folders open. */
 const FEW_KEYS = 30
-const NAMES_A_TURN = 10_000
 /** For each shard. Sorting a name in among a million takes about 10 µs. */
 const NEW_NAMES_A_TURN = 250
 
@@ -48,7 +48,7 @@ export class KeySearch {
   #speed: ScanSpeed
   #scannedAtMs = Date.now()
   #ranking: KeyRanking | undefined
-  #rescan: { readonly walk: KeyWalk; readonly seen: Set<Bytes> } | undefined
+  #rescan: { readonly walk: KeyWalk; readonly seen: SortedNames } | undefined
   #isStopped = false
 
   constructor(cluster: ClusterConnections, options: KeySearchOptions) {
@@ -73,7 +73,7 @@ export class KeySearch {
   /** Scans again in place, so that folders stay open. It does nothing unless the last scan has reached its end. */
   async rescan(): Promise<void> {
     if (this.#state !== 'ended' || this.#isStopped || this.#walk === undefined || this.#rescan !== undefined) return
-    const [startedAtMs, seen] = [Date.now(), new Set<Bytes>()]
+    const [startedAtMs, seen] = [Date.now(), new SortedNames()]
     const walk = new KeyWalk(this.#cluster, {
       filter: this.#options.filter,
       speed: this.#speed,
@@ -113,7 +113,7 @@ export class KeySearch {
     if (by === this.#ranking?.by) return
     this.#ranking?.stop()
     this.#ranking = by && new KeyRanking(this.#cluster, by, () => this.#speed)
-    this.#ranking?.measure(this.tree.keys)
+    this.#ranking?.measureAll(this.tree.snapshot())
   }
 
   add(key: Bytes): void {
@@ -157,12 +157,13 @@ export class KeySearch {
     return name === undefined ? this.tree.rowAt(index)! : { kind: 'key', name, parent: '', depth: 0, isOpen: false }
   }
 
-  async #dropUnseen(seen: ReadonlySet<Bytes>): Promise<void> {
-    for (const [at, key] of this.tree.keys.entries()) {
-      if (at % NAMES_A_TURN === 0) await nextTurn()
-      if (seen.has(key)) continue
-      this.delete(key)
-      this.#nameBytes -= key.length
+  async #dropUnseen(seen: SortedNames): Promise<void> {
+    for (const portion of this.tree.snapshot()) {
+      await nextTurn()
+      for (const key of portion().filter((name) => !seen.has(name))) {
+        this.delete(key)
+        this.#nameBytes -= key.length
+      }
     }
   }
 
@@ -230,7 +231,7 @@ export class KeySearch {
       if (this.tree.add(keys[count]!)) this.#nameBytes += keys[count]!.length
       this.#rescan?.seen.add(keys[count]!)
     }
-    if (!this.#isStopped) this.#ranking?.measure(keys.slice(0, count))
+    if (!this.#isStopped && count > 0) this.#ranking?.measure(keys.slice(0, count))
     return count
   }
 }

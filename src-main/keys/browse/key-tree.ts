@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Bytes } from '../../shared/bytes.ts'
 import { compareNaturally } from './natural-order.ts'
-import { SortedNames } from './sorted-names.ts'
+import { type NamePortions, SortedNames } from './sorted-names.ts'
 
 export interface TreeRow {
   readonly kind: 'key' | 'folder'
@@ -51,8 +51,13 @@ export class KeyTree {
     return rowCountOf(this.#root)
   }
 
+  /** Only for a small tree. */
   get keys(): Bytes[] {
-    return this.#all.toArray()
+    return [...this.#all.from('')]
+  }
+
+  snapshot(): NamePortions {
+    return this.#all.snapshot()
   }
 
   keyCountIn(prefix: Bytes): number {

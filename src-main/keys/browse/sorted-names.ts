@@ -1,11 +1,15 @@
 import type { Bytes } from '../../shared/bytes.ts'
+import { NameBlock } from './name-block.ts'
 
 const MAX_IN_BLOCK = 512
+
+/** Names in portions. Reading a million at once would hold up the thread. */
+export type NamePortions = readonly (() => readonly Bytes[])[]
 
 /** A sorted set of names. It is kept in small blocks, so that millions arrive one by one and nothing is ever sorted as a whole. */
 export class SortedNames {
   readonly #isBefore: (one: Bytes, other: Bytes) => boolean
-  #blocks: Bytes[][] = []
+  #blocks: NameBlock[] = []
   /** The rank of each block's first name; undefined after a change. */
   #starts: number[] | undefined
   #size = 0
@@ -25,24 +29,25 @@ export class SortedNames {
 
   /** @returns false if it was there */
   add(name: Bytes): boolean {
-    if (this.#blocks.length === 0) this.#blocks.push([])
+    if (this.#blocks.length === 0) this.#blocks.push(new NameBlock([]))
     const at = this.#blockOf(name)
     const block = this.#blocks[at]!
     const place = this.#placeIn(block, name)
-    if (block[place] === name) return false
-    block.splice(place, 0, name)
-    if (block.length > MAX_IN_BLOCK) this.#blocks.splice(at + 1, 0, block.splice(MAX_IN_BLOCK / 2))
+    if (block.at(place) === name) return false
+    block.insert(place, name)
+    if (block.length > MAX_IN_BLOCK) this.#blocks.splice(at, 1, ...halvesOf(block))
     this.#changeSize(1)
     return true
   }
 
   /** @returns false if it was not there */
   delete(name: Bytes): boolean {
+    if (this.#size === 0) return false
     const at = this.#blockOf(name)
-    const block = this.#blocks[at] ?? []
+    const block = this.#blocks[at]!
     const place = this.#placeIn(block, name)
-    if (block[place] !== name) return false
-    block.splice(place, 1)
+    if (block.at(place) !== name) return false
+    block.remove(place)
     if (block.length === 0) this.#blocks.splice(at, 1)
     this.#changeSize(-1)
     return true
@@ -58,18 +63,19 @@ export class SortedNames {
   at(rank: number): Bytes | undefined {
     const starts = this.#blockStarts()
     const at = firstWhere(starts.length, (index) => starts[index]! > rank) - 1
-    return this.#blocks[at]?.[rank - starts[at]!]
+    return this.#blocks[at]?.at(rank - starts[at]!)
   }
 
-  toArray(): Bytes[] {
-    return ([] as Bytes[]).concat(...this.#blocks)
+  /** The names as they are now. */
+  snapshot(): NamePortions {
+    return this.#blocks.map((block) => block.snapshot())
   }
 
   /** The names from `least` on. The set must not change while they are read. */
   *from(least: Bytes): Generator<Bytes> {
     for (let at = this.#blockOf(least), isFirst = true; at < this.#blocks.length; at++, isFirst = false) {
       const block = this.#blocks[at]!
-      yield* isFirst ? block.slice(this.#placeIn(block, least)) : block
+      for (let place = isFirst ? this.#placeIn(block, least) : 0; place < block.length; place++) yield block.at(place)!
     }
   }
 
@@ -81,17 +87,22 @@ export class SortedNames {
   /** The last block that doesn't begin after the name, or else the first. */
   #blockOf(name: Bytes): number {
     const blocks = this.#blocks
-    return Math.max(0, firstWhere(blocks.length, (index) => this.#isBefore(name, blocks[index]![0] ?? name)) - 1)
+    return Math.max(0, firstWhere(blocks.length, (index) => this.#isBefore(name, blocks[index]!.first ?? name)) - 1)
   }
 
-  #placeIn(block: readonly Bytes[], name: Bytes): number {
-    return firstWhere(block.length, (index) => !this.#isBefore(block[index]!, name))
+  #placeIn(block: NameBlock, name: Bytes): number {
+    return firstWhere(block.length, (index) => !this.#isBefore(block.at(index)!, name))
   }
 
   #blockStarts(): number[] {
     let rank = 0
     return (this.#starts ??= this.#blocks.map(({ length }) => (rank += length) - length))
   }
+}
+
+function halvesOf(block: NameBlock): NameBlock[] {
+  const names = block.snapshot()()
+  return [names.slice(0, MAX_IN_BLOCK / 2), names.slice(MAX_IN_BLOCK / 2)].map((half) => new NameBlock(half))
 }
 
 /** Binary search. @returns `count` if it holds for no index */

@@ -51,6 +51,37 @@ describe('sorted names', () => {
     expect([...names.from('\xff3')]).toEqual(expected.filter((name) => name >= '\xff3'))
     expect([names.size, names.at(expected.length), names.at(-1)]).toEqual([expected.length, undefined, undefined])
   })
+
+  it('give back every byte of names of any length, also after many have come and gone', () => {
+    const nameOf = (number: number): string =>
+      String.fromCharCode(number % 256, (number >> 8) % 256)
+        .repeat(35_000)
+        .slice(0, [0, 1, 2, 3, 17, 254, 255, 256, 257, 70_000][number % 10])
+    const [names, plain] = [new SortedNames(), new Set<string>()]
+    for (const [number, isAdded] of fc.sample(fc.tuple(fc.nat(3000), fc.boolean()), {
+      seed: 2,
+      numRuns: 12_000,
+      unbiased: true,
+    })) {
+      const name = nameOf(number)
+      if (isAdded) expect(names.add(name)).toBe(plain.size < plain.add(name).size)
+      else expect(names.delete(name)).toBe(plain.delete(name))
+    }
+    expect(names.size).toBeGreaterThan(1000)
+    expect([...names.from('')]).toEqual([...plain].sort())
+  })
+
+  it('stay in a snapshot as they were', () => {
+    const names = new SortedNames()
+    const before = Array.from({ length: 2000 }, (_, count) => `key:${count}`).sort()
+    for (const name of before) names.add(name)
+    const snapshot = names.snapshot()
+    for (const name of before) {
+      names.add(`${name}:new`)
+      names.delete(name)
+    }
+    expect(snapshot.flatMap((portion) => portion())).toEqual(before)
+  })
 })
 
 describe('the tree of keys', () => {

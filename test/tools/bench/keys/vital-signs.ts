@@ -49,13 +49,14 @@ export class VitalSigns {
     return { page, app: await take(0), appWorking: await take(1) }
   }
 
-  /** After collecting the garbage. That is a long task of our own making, so the tasks up to here are forgotten. */
+  /** With their buffers, after collecting the garbage. That is a long task of our own making, so the tasks up to here are forgotten. */
   async heapsBytes(): Promise<OfBoth> {
     await this.#devtools.send('HeapProfiler.collectGarbage')
     const { usedSize, embedderHeapUsedSize, backingStorageSize } = await this.#devtools.send('Runtime.getHeapUsage')
     const [app] = await this.#threads.heapsBytes()
     await this.#page.waitForTimeout(300)
+    const appBuffers = await this.#threads.evaluate('process.memoryUsage().arrayBuffers')
     await this.longestTasksMs()
-    return { page: usedSize + embedderHeapUsedSize + backingStorageSize, app: app! }
+    return { page: usedSize + embedderHeapUsedSize + backingStorageSize, app: app! + appBuffers }
   }
 }
