@@ -32,7 +32,7 @@ const USUAL_LIMITS: SearchLimits = { firstKeyCount: 100_000, mostKeyCount: 2_000
 /** So few keys are shown with their folders open. */
 const FEW_KEYS = 30
 /** For each shard. Sorting a name in among a million takes about 10 µs. */
-const NEW_NAMES_A_TURN = 250
+const NEW_NAMES_A_TURN = 100
 
 /** One search, and the keys that it has found. They stay here; the page only gets the rows in sight. */
 export class KeySearch {

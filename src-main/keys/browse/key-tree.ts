@@ -21,7 +21,7 @@ interface OpenFolder {
 }
 
 /** Some milliseconds of work. */
-const NAMES_A_TURN = 1500
+const NAMES_A_TURN = 500
 /** Comes after every byte. */
 const BEYOND = '\u0100'
 

@@ -74,13 +74,16 @@ export interface Running {
 export function start(
   program: string,
   args: readonly string[],
-  opts: { cwd?: string; env?: Record<string, string>; takesInput?: boolean } = {},
+  opts: { cwd?: string; env?: Record<string, string>; takesInput?: boolean; isDetached?: boolean } = {},
 ): Running {
   const child = spawn(program, args, {
     cwd: opts.cwd ?? ROOT,
     env: { ...process.env, ...opts.env },
     stdio: [opts.takesInput === true ? 'pipe' : 'ignore', 'pipe', 'pipe'],
+    detached: opts.isDetached === true,
   })
+  // Ctrl-C doesn't reach it.
+  if (opts.isDetached === true) process.once('exit', () => child.kill())
   let output = ''
   const ended = new Promise<number | null>((resolve) => child.on('close', resolve))
   child.on('error', (error) => (output += String(error)))
