@@ -83,7 +83,7 @@ async function measureOn(kind: Kind, minutes: number): Promise<Measured> {
   if (kind !== 'slotscope') symlinkSync(serverProgram(kind), join(home, ENGINES[kind]))
   const app = start(process.execPath, ['--inspect=127.0.0.1:0', builtSlotscope(), 'web', '--port', '0', '--json'], {
     env: { SLOTSCOPE_HOME: home, PATH: home + delimiter + process.env.PATH },
-    // Linux shares processor time by session. In this one, the app would wait for the script that drives the browser.
+    // Linux shares processor time by session. The app must not share its part with the script that drives the browser.
     isDetached: true,
   })
   const browser = await launchChromium()
