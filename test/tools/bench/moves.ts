@@ -33,6 +33,7 @@ interface Measured {
   /** The processor time of all servers. */
   readonly serverSeconds: number
   readonly targetSeconds: number
+  readonly busiestSeconds: number
 }
 
 const trib: Tool = (cluster, words) => cluster.trib(...words)
@@ -43,18 +44,28 @@ const cliOf =
 
 /** `trib reshard` beside the server's own tool, for each shape of data. An argument such as 'Valkey 8.1 60 10 ' picks rows, and keeps no table. */
 export async function moves([only]: readonly string[]): Promise<void> {
-  const head = ['server', 'keys a slot', 'value, bytes', 'sources', 'trib, s', 'its cli, s', 'times as long']
+  const head = [
+    'server',
+    'keys a slot',
+    'value, bytes',
+    'sources',
+    'trib, s',
+    'busiest server, s',
+    'its cli, s',
+    'times as long',
+  ]
   const rows = [[...head, 'pipeline 200, s', 'times as long']]
   for (const kind of ['redis-server', 'redis-8.8', 'valkey-8', 'valkey-9'] as const) {
     for (const shape of SHAPES) {
       const row = [KIND_NAMES[kind], ...[shape.keysPerSlot, shape.valueBytes, shape.sourceCount].map(String)]
       if (!new RegExp(only ?? '').test(row.join(' '))) continue
       const tools = [trib, cliOf(kind), cliOf(kind, '--cluster-pipeline', '200')]
-      const [ours, ...theirs] = (await inTurn(tools, kind, shape)).map(({ seconds }) => seconds)
+      const [ours, ...theirs] = await inTurn(tools, kind, shape)
       rows.push([
         ...row,
-        ours!.toFixed(2),
-        ...theirs.flatMap((seconds) => [seconds.toFixed(2), (seconds / ours!).toFixed(1)]),
+        ours!.seconds.toFixed(2),
+        ours!.busiestSeconds.toFixed(2),
+        ...theirs.flatMap(({ seconds }) => [seconds.toFixed(2), (seconds / ours!.seconds).toFixed(1)]),
       ])
       process.stderr.write(`${rows.at(-1)!.join(' | ')}\n`)
     }
@@ -88,7 +99,12 @@ async function inTurn(tools: readonly Tool[], kind: RealKind, shape: Shape): Pro
     for (const [index, tool] of tools.entries()) runs[index]!.push(await measure(tool, kind, shape))
   return runs.map((all) => {
     const of = (name: keyof Measured): number => median(all.map((one) => one[name]))
-    return { seconds: of('seconds'), serverSeconds: of('serverSeconds'), targetSeconds: of('targetSeconds') }
+    return {
+      seconds: of('seconds'),
+      serverSeconds: of('serverSeconds'),
+      targetSeconds: of('targetSeconds'),
+      busiestSeconds: of('busiestSeconds'),
+    }
   })
 }
 
@@ -118,7 +134,8 @@ async function measure(tool: Tool, kind: RealKind, shape: Shape): Promise<Measur
     const arrived = await nodes[TARGET]!.call('dbsize')
     if (code !== 0 || arrived !== slotCount * shape.keysPerSlot)
       throw new Error(`exit ${code}, and ${String(arrived)} keys arrived: ${stderr}`)
-    return { seconds, serverSeconds: used.reduce((sum, one) => sum + one), targetSeconds: used[TARGET]! }
+    const serverSeconds = used.reduce((sum, one) => sum + one)
+    return { seconds, serverSeconds, targetSeconds: used[TARGET]!, busiestSeconds: Math.max(...used) }
   } finally {
     await cluster.stop()
   }
