@@ -27,6 +27,8 @@
   const list = $derived({ rowCount: results.view?.rowCount ?? 0, rowHeightPx: ROW_HEIGHT_PX, viewHeightPx })
   const abovePx = $derived(hiddenAbovePx(list, scrollTopPx))
   const inSight = $derived(visibleRows(list.rowCount, ROW_HEIGHT_PX, abovePx, viewHeightPx, 0))
+  /** A row that scrolls out is used for the one that scrolls in. New elements would keep the garbage collector busy. */
+  const mostInSight = $derived(Math.ceil(viewHeightPx / ROW_HEIGHT_PX) + 2)
 
   $effect(() => {
     const { first, end } = inSight
@@ -195,7 +197,7 @@
 >
   <div class="content" style:height="{scrollHeightPx(list)}px">
     <div class="rows" style:translate="0 {scrollTopPx - abovePx + inSight.first * ROW_HEIGHT_PX}px">
-      {#each Array.from({ length: inSight.end - inSight.first }, (_, at) => inSight.first + at) as index (index)}
+      {#each Array.from({ length: inSight.end - inSight.first }, (_, at) => inSight.first + at) as index (index % mostInSight)}
         {@const row = results.rowAt(index)}
         <div
           class="row"
