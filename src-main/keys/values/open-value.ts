@@ -1,6 +1,4 @@
-import { setImmediate as nextTurn } from 'node:timers/promises'
 import { replyBytes } from '../../resp/reply-value.ts'
-import type { Bytes } from '../../shared/bytes.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
 import { canBeSavedBack } from '../formats/editable.ts'
 import type { FormatChoice } from '../formats/format-data.ts'
@@ -14,7 +12,7 @@ import { accepted, bytesOf, type Command, type KeyLine, numberOf, ValueRefusal }
 import { fieldTtls } from './member-pages.ts'
 import { previewOf } from './preview.ts'
 import type { OpenedValue, Place, ValuePiece } from './value-data.ts'
-import { versionOf } from './version.ts'
+import { versionInTurns, versionOf } from './version.ts'
 
 type Found = Clip & Pick<OpenedValue, 'score' | 'ttlMs' | 'fieldNames'>
 
@@ -79,15 +77,9 @@ async function findString(line: KeyLine, startByte: number): Promise<Found | und
     const found = await findRange(line, 0, WHOLE_BYTES + 1)
     if (found === undefined) return undefined
     if (found.bytes.length <= WHOLE_BYTES)
-      return { bytes: found.bytes, sizeBytes: found.bytes.length, version: await versionInOwnTurn(found.bytes) }
+      return { bytes: found.bytes, sizeBytes: found.bytes.length, version: await versionInTurns(found.bytes) }
   }
   return findRange(line, startByte, STRETCH_BYTES)
-}
-
-/** Receiving megabytes, hashing them and passing them on would be one long task. */
-async function versionInOwnTurn(bytes: Bytes): Promise<string> {
-  await nextTurn()
-  return nextTurn(versionOf(bytes))
 }
 
 async function findRange(line: KeyLine, startByte: number, countBytes: number): Promise<Found | undefined> {

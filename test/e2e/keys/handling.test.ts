@@ -55,6 +55,20 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
       await page.getByTestId('value-dialog').waitFor({ state: 'detached' })
     }
 
+    it('a value that is opened is read once', async () => {
+      const readCount = async () =>
+        Number(/cmdstat_getrange:calls=(\d+)/.exec(await at(0, 'info', 'commandstats'))?.[1] ?? 0)
+      await at(0, 'set', '{b}once', 'read me once')
+      const before = await readCount()
+      await open('{b}once')
+      await page.locator('#view-panel').getByText('read me once').waitFor(WAIT)
+      await page.waitForTimeout(500)
+      expect(await readCount()).toBe(before + 1)
+      await at(0, 'del', '{b}once')
+      await page.getByTestId('keys-pattern').fill('')
+      await page.keyboard.press('Enter')
+    })
+
     it('the editor completes, shows where each line goes, and asks before it writes', async () => {
       await click('keys-page-commands')
       await click('commands-draft')

@@ -61,9 +61,11 @@ export class OpenKey {
   }
 
   async refresh(): Promise<void> {
+    const wasShown = this.head.value !== undefined
     if ((await this.head.take(this.#values.around.bridge.call('values.head', this.address))) === undefined) return
     this.readAtMs = performance.now()
-    this.revision++
+    // The first head makes the viewers appear, and they read by themselves.
+    if (wasShown) this.revision++
   }
 
   /** Fetches all of a value into a new draft, unless the user has gone on to another one. @returns what has kept it from that */
