@@ -70,9 +70,11 @@ export class KeySearch {
     }
   }
 
-  /** Scans again in place, so that folders stay open. It does nothing unless the last scan has reached its end. */
+  /** Scans again in place, so that folders stay open. It does nothing until the last scan has ended and its keys are measured. */
   async rescan(): Promise<void> {
-    if (this.#state !== 'ended' || this.#isStopped || this.#walk === undefined || this.#rescan !== undefined) return
+    if (this.#state !== 'ended' || this.#isStopped || this.#rescan !== undefined) return
+    if (this.#ranking?.progress.isMeasuring === true) return
+    if (this.#walk === undefined) return this.#lookUpAgain()
     const [startedAtMs, seen] = [Date.now(), new SortedNames()]
     const walk = new KeyWalk(this.#cluster, {
       filter: this.#options.filter,
@@ -82,7 +84,8 @@ export class KeySearch {
     this.#rescan = { walk, seen }
     try {
       await Promise.all([this.#lookUpPatternAsName(), walk.run()])
-      if (walk.progress.isComplete) await this.#dropUnseen(seen)
+      // Also after a scan with gaps, whose count is shown as a lower bound.
+      if (this.#state === 'ended' && !this.#isStopped) await this.#dropUnseen(seen)
       ;[this.#walk, this.#scannedAtMs] = [walk, startedAtMs]
     } finally {
       this.#rescan = undefined
@@ -155,6 +158,13 @@ export class KeySearch {
   #rowAt(index: number): TreeRow {
     const name = this.#ranking?.at(index)
     return name === undefined ? this.tree.rowAt(index)! : { kind: 'key', name, parent: '', depth: 0, isOpen: false }
+  }
+
+  async #lookUpAgain(): Promise<void> {
+    const startedAtMs = Date.now()
+    for (const key of this.tree.keys) if ((await this.#exists(key)) === false) this.delete(key)
+    await this.#lookUpName()
+    this.#scannedAtMs = startedAtMs
   }
 
   async #dropUnseen(seen: SortedNames): Promise<void> {

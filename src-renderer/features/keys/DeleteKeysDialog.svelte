@@ -11,7 +11,8 @@
   const props: { connection: ConnectionInfo; results: KeyResults; names: readonly string[] } = $props()
   const app = getApp()
   const KEYS_AT_ONCE = 10
-  const MAX_SHOWN_CHARS = 200
+  /** Of a long name, so many at each end. */
+  const SHOWN_CHARS = 100
   const MAX_PROBLEMS = 4
   /** After a failure, those that are still to be deleted. */
   let left = $state.raw(untrack(() => props.names))
@@ -66,7 +67,7 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <ul class="mono wrap-anywhere" tabindex="0" aria-label={text.list} data-testid="keys-to-delete">
     {#each left as name (name)}<li>
-        <bdi>{name.length > MAX_SHOWN_CHARS ? `${name.slice(0, MAX_SHOWN_CHARS)}…` : name}</bdi>
+        <bdi>{name.length > 2 * SHOWN_CHARS ? `${name.slice(0, SHOWN_CHARS)}…${name.slice(-SHOWN_CHARS)}` : name}</bdi>
       </li>{/each}
   </ul>
   {#if left.length < total}<p role="status">{text.deletedAlready(total - left.length)}</p>{/if}

@@ -78,7 +78,7 @@
     onchange={({ currentTarget }) => selectAllOrNone(currentTarget)}
     indeterminate={results.selected.size > 0 && results.selected.size < (view?.keyCount ?? 0)}
   />
-  <strong class="truncate" data-testid="keys-count" data-state={view?.state}>{count ?? ''}</strong>
+  <strong class="truncate" title={count} data-testid="keys-count" data-state={view?.state}>{count ?? ''}</strong>
   <div class="segmented" role="group" aria-label={text.arrangement}>
     {#each ARRANGEMENTS as each (each)}
       <button
@@ -121,7 +121,7 @@
       data-testid="keys-refresh"
       aria-label={text.refresh}
       title={text.refresh}
-      onclick={() => keys.scanAgain()}
+      onclick={() => keys.refresh()}
     >
       <Icon name="restart" />
     </button>

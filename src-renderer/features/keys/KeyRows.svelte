@@ -18,11 +18,11 @@
   let scroller = $state<HTMLElement>()
   let scrollTopPx = $state(untrack(() => results.scrollTopPx))
   let viewHeightPx = $state(0)
-  /** A scan moves rows, so the keyboard is at a name. Only a row that was not loaded yet is known by its number. */
+  /** A scan moves rows, so the keyboard is at a name. A row is known by its number only until it is loaded, or if its name is too long. */
   let cursor = $state.raw<{ readonly index: number; readonly row: RowName | undefined }>({ index: 0, row: undefined })
   /** The row from which Shift selects. */
   let anchor: RowName | undefined
-  const cursorIndex = $derived(cursor.row === undefined ? cursor.index : results.indexOf(cursor.row))
+  const cursorIndex = $derived(cursor.row?.name === undefined ? cursor.index : results.indexOf(cursor.row))
   const active = $derived(cursorIndex ?? cursor.index)
   const list = $derived({ rowCount: results.view?.rowCount ?? 0, rowHeightPx: ROW_HEIGHT_PX, viewHeightPx })
   const abovePx = $derived(hiddenAbovePx(list, scrollTopPx))
@@ -49,7 +49,14 @@
     if (name !== undefined) cursor = { index: untrack(() => active), row: (anchor = { kind: 'key', name }) }
   })
 
+  let hasPointed = false
+  $effect(() => {
+    const row = cursor.row === undefined ? results.rowAt(cursor.index) : undefined
+    if (row !== undefined && hasPointed) cursor = { index: cursor.index, row }
+  })
+
   function pointAt(index: number): RowName | undefined {
+    hasPointed = true
     cursor = { index, row: results.rowAt(index) }
     return cursor.row
   }

@@ -10,6 +10,8 @@ import type { FeatureContext } from '../../app/feature-context.ts'
 const SPARE_ROWS = 50
 const MAX_ROWS = 300
 const MAX_SELECTED = 1000
+/** So many of the longest names fit into one call. */
+const NAMES_A_CALL = 10
 
 export type RowName = Pick<KeyRow | FolderRow, 'kind' | 'name'>
 
@@ -110,8 +112,8 @@ export class KeyResults {
   /** A key that a second scan has dropped no longer matches the search, and nobody sees that it is selected. */
   async #unselectUnlisted(): Promise<void> {
     const [searchId, selected] = [await this.#searchId, [...this.selected]]
-    for (let at = 0; searchId !== undefined && at < selected.length; at += MAX_ROWS) {
-      const asked = { searchId, names: selected.slice(at, at + MAX_ROWS) }
+    for (let at = 0; searchId !== undefined && at < selected.length; at += NAMES_A_CALL) {
+      const asked = { searchId, names: selected.slice(at, at + NAMES_A_CALL) }
       for (const name of this.#valueOf(await this.#around.bridge.call('keys.unlisted', asked)) ?? asked.names)
         this.selected.delete(name)
     }

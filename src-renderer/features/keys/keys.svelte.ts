@@ -127,6 +127,12 @@ export class Keys {
     this.#begin(this.#filters.get(this.#around.connections.shownId) ?? ALL_KEYS)
   }
 
+  /** The list and the open key. */
+  refresh(): void {
+    this.scanAgain()
+    this.reopenCount++
+  }
+
   /** Keys were added or removed, so the list scans again when it is next in sight. */
   outdate(): void {
     this.#isOutdated = true

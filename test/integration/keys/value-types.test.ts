@@ -254,7 +254,10 @@ for (const kind of ['redis-6.2', 'valkey-9'] as const)
       await lists('k:10', 'k:1', 'k:3', 'k:2')
       await node.call('del', 'k:1')
       await node.call('mset', 'k:2', 'x'.repeat(9000), 'k:4', '')
-      await until('the first scan has ended', async () => (await view()).state === 'ended')
+      await until('the first scan and its sorting have ended', async () => {
+        const { state, ranking } = await view()
+        return state === 'ended' && !ranking.isMeasuring
+      })
       await lab.page.value('keys.rescan', { searchId })
       await lists('k:2', 'k:10', 'k:3', 'k:4')
       await lab.page.value('keys.sort', { searchId })
