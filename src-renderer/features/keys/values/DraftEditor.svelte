@@ -1,11 +1,10 @@
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte'
+  import { onDestroy, type Snippet, untrack } from 'svelte'
   import type { OpenedValue } from '../../../../src-main/contract/values.ts'
   import { MAX_EDITED_BYTES } from '../../../../src-main/shared/value-limits.ts'
   import CopyButton from '../../../ui/CopyButton.svelte'
   import type { CodeEditor } from '../../../ui/editor/code-editor.ts'
   import Icon from '../../../ui/Icon.svelte'
-  import { receiveText, sendFile } from './editor-transfer.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import type { OpenKey } from './open-key.svelte.ts'
   import { type EditResult, getValues, isUnchanged } from './values.svelte.ts'
@@ -18,8 +17,10 @@
     current: OpenedValue | null | undefined
     isReadOnly: boolean
     onsaved?: (() => void) | undefined
+    /** Turns to the other parts of `current`. */
+    pager?: Snippet<[OpenedValue]>
   }
-  const { open, current, isReadOnly, onsaved }: Props = $props()
+  const { open, current, isReadOnly, onsaved, pager }: Props = $props()
   const i18n = getLanguage()
   const values = getValues()
   const words = $derived(i18n.messages.values)
@@ -27,11 +28,9 @@
   /** Somebody else's value, which the user sees before they may replace it. */
   const rival = $derived(current && current.version !== draft?.version ? current : undefined)
   let result = $state.raw<EditResult>()
-  let isBusy = $state(false)
+  const isBusy = $derived(open.isBusy)
   let editor = $state.raw<CodeEditor>()
   let picker = $state<HTMLInputElement>()
-  /** A file gets an editor of its own, since it may have another format. */
-  let loadCount = $state(0)
   const isExplained = $derived(
     (result?.outcome === 'changed' && rival !== undefined) || (result?.outcome === 'gone' && current === null),
   )
@@ -52,29 +51,19 @@
       key.draft = undefined
       return key.refresh()
     }
-    isBusy = true
     const [key, saved] = [open, onsaved]
-    const answer = await key.save(draft, rival?.version ?? draft.version, () => {
-      key.draft = undefined
-      saved?.()
-    })
-    ;[result, isBusy] = [answer, false]
+    const answer = await key.save(draft, rival?.version ?? draft.version, () => saved?.())
+    result = answer
     if (!isShown) values.tellOfFailure(key.address, answer)
   }
 
   async function load(file: File | undefined) {
-    if (file === undefined) return
+    if (file === undefined || draft === undefined || isBusy) return
     if (file.size > MAX_EDITED_BYTES) return void (result = { outcome: 'refused', message: words.tooLongToEdit })
-    const [key, { bridge }, isGzip] = [open, values.around, draft?.form.isGzip === true]
-    isBusy = true
-    const sent = await sendFile(bridge, file)
-    const read = sent.ok ? await bridge.call('values.readFile', { transfer: sent.value, isGzip }) : sent
-    const text = read.ok ? await receiveText(bridge, read.value.transfer) : read
-    isBusy = false
-    result = text.ok ? undefined : { outcome: 'refused', message: text.message }
-    if (!read.ok || !text.ok || key.draft === undefined) return
-    key.draft = { ...key.draft, form: read.value.form, original: undefined, text: text.value }
-    loadCount++
+    const key = open
+    const problem = await key.loadFile(draft, file)
+    result = problem === undefined ? undefined : { outcome: 'refused', message: problem }
+    if (!isShown && result !== undefined) values.tellOfFailure(key.address, result)
   }
 
   function showEditor(host: HTMLElement) {
@@ -161,14 +150,15 @@
   {#if !isViewed}<WritesTo key={open.address.key} />{/if}
   {#if problem}<p class="value-note bad" role="alert" data-testid="value-edit-problem">{problem}</p>{/if}
   {#if current === null}<p class="value-note" role="alert" data-testid="value-stranded">{words.stranded}</p>{/if}
-  {#key loadCount}<div class="editor mono" data-editor {@attach showEditor}></div>{/key}
+  {#key draft.id}<div class="editor mono" data-editor {@attach showEditor}></div>{/key}
   {#if rival}
     <p class="value-note" role="alert" data-testid="value-conflict">
-      {draft.place.type === 'list' ? words.conflictInList : words.conflict}{isRivalCapped
-        ? ` ${words.tooLongToEdit}`
-        : ''}
+      {draft.place.type === 'list' ? words.conflictInList : words.conflict}
+      {#if rival.partCount > 1}<strong>{words.conflictInParts(rival.part + 1, rival.partCount)}</strong>{/if}
+      {#if isRivalCapped}{words.tooLongToEdit}{/if}
     </p>
-    <LongText text={rival.text} label={words.now} />
+    {#key rival.part}<LongText text={rival.text} label={words.now} />{/key}
+    {#if rival.partCount > 1}{@render pager?.(rival)}{/if}
   {:else if !isViewed && (draft.form.as === 'exact' || draft.form.oneLine)}
     <p class="value-faint hint">{draft.form.oneLine ? words.oneLineHint : words.exactHint}</p>
   {/if}

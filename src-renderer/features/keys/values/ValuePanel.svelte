@@ -51,8 +51,8 @@
 
   function edited(edit: Done, isGone: boolean) {
     // The list would take the news for that of the key that is open by now.
-    if (!isShown) keys.outdate()
-    else if (edit.kind === 'rename') onrenamed(edit.to)
+    if (!isShown) return void ((isGone || 'to' in edit) && keys.outdate())
+    if (edit.kind === 'rename') onrenamed(edit.to)
     else if (edit.kind === 'duplicate') onduplicated(edit.to)
     else if (isGone) ongone()
     else onchanged()
@@ -68,7 +68,7 @@
   })
 
   $effect(() => {
-    void keys.reopenCount
+    void [keys.reopenCount, values.lateEditCount]
     untrack(() => open.isRowEdited || void open.refresh())
   })
 

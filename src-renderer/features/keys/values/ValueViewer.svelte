@@ -88,10 +88,50 @@
   }
 </script>
 
+{#snippet pager(shown: OpenedValue)}
+  <div class="value-bar foot" data-testid="value-parts">
+    <span class="rest value-faint">
+      {shown.canBeEdited || shown.bits || !isEditable ? words.inParts : words.capped}
+    </span>
+    <button
+      type="button"
+      class="icon-button back"
+      aria-label={words.previous}
+      title={words.previous}
+      disabled={shown.part === 0}
+      onclick={() => turnTo(shown.part - 1)}
+    >
+      <Icon name="arrow" size={14} />
+    </button>
+    <input
+      class="input"
+      type="number"
+      min="1"
+      max={shown.partCount}
+      aria-label={words.part}
+      value={shown.part + 1}
+      data-testid="value-part"
+      onchange={(event) => turnTo(event.currentTarget.valueAsNumber - 1)}
+    />
+    <span class="value-faint">/ {formatCount(shown.partCount)}</span>
+    <button
+      type="button"
+      class="icon-button"
+      aria-label={words.next}
+      title={words.next}
+      disabled={shown.part + 1 === shown.partCount}
+      data-testid="value-next-part"
+      onclick={() => turnTo(shown.part + 1)}
+    >
+      <Icon name="arrow" size={14} />
+    </button>
+  </div>
+{/snippet}
+
 {@render above?.(opened)}
 {#if latest.failure}<div class="value-failure"><Failure failure={latest.failure} /></div>{/if}
 {#if open.draft}
-  <DraftEditor {open} current={opened} {isReadOnly} {onsaved} />
+  <DraftEditor {open} current={opened} {isReadOnly} {onsaved} {pager} />
 {:else if opened === null}
   <p class="value-note" role="status">{words.memberGone}</p>
 {:else if opened}
@@ -166,43 +206,7 @@
         isWrapped={opened.formats[0] !== 'hex'}
       />{/key}{/if}
   {#if opened.partCount > 1}
-    <div class="value-bar foot" data-testid="value-parts">
-      <span class="rest value-faint">
-        {opened.canBeEdited || opened.bits || !isEditable ? words.inParts : words.capped}
-      </span>
-      <button
-        type="button"
-        class="icon-button back"
-        aria-label={words.previous}
-        title={words.previous}
-        disabled={opened.part === 0}
-        onclick={() => turnTo(opened.part - 1)}
-      >
-        <Icon name="arrow" size={14} />
-      </button>
-      <input
-        class="input"
-        type="number"
-        min="1"
-        max={opened.partCount}
-        aria-label={words.part}
-        value={opened.part + 1}
-        data-testid="value-part"
-        onchange={(event) => turnTo(event.currentTarget.valueAsNumber - 1)}
-      />
-      <span class="value-faint">/ {formatCount(opened.partCount)}</span>
-      <button
-        type="button"
-        class="icon-button"
-        aria-label={words.next}
-        title={words.next}
-        disabled={opened.part + 1 === opened.partCount}
-        data-testid="value-next-part"
-        onclick={() => turnTo(opened.part + 1)}
-      >
-        <Icon name="arrow" size={14} />
-      </button>
-    </div>
+    {@render pager(opened)}
   {:else if whyNotEditable && !isReadOnly && isEditable}
     <p class="value-bar foot value-faint">{whyNotEditable}</p>
   {/if}

@@ -1,7 +1,7 @@
 import type { ErrorCode, Result } from '../../../../src-main/contract/errors.ts'
 import type { Edit, KeyHead, OpenedValue, Place, TypedForm } from '../../../../src-main/contract/values.ts'
 import type { Message } from '../../../../src-main/shared/message.ts'
-import { receiveText } from './editor-transfer.ts'
+import { receiveText, sendFile } from './editor-transfer.ts'
 import { type Draft, type EditResult, isUnchanged, type KeyAddress, type Values } from './values.svelte.ts'
 
 /** What the list of keys has to know of an edit. */
@@ -41,8 +41,9 @@ export class OpenKey {
   revision = $state(0)
   /** By `performance.now()`. */
   readAtMs = $state(0)
-  /** Rows must not move while one of them is being edited. */
-  isRowEdited = false
+  /** The rows of its members are on the screen. */
+  hasRows = false
+  #isClosed = false
   readonly #values: Values
   readonly #onEdited: (edit: Done, isGone: boolean) => void
 
@@ -58,6 +59,15 @@ export class OpenKey {
 
   set draft(draft: Draft | undefined) {
     this.#values.setDraft(this.address, draft)
+  }
+
+  get isBusy(): boolean {
+    return this.#values.isBusy(this.address)
+  }
+
+  /** Rows must not move while one of them is being edited. */
+  get isRowEdited(): boolean {
+    return this.hasRows && this.#values.rowDraftOf(this.address) !== undefined
   }
 
   async refresh(): Promise<void> {
@@ -87,8 +97,24 @@ export class OpenKey {
     }
     const text = await receiveText(bridge, transfer)
     if (!text.ok) return text
-    if (isStillShown()) this.draft = { place, version, form, original: text.value, text: text.value }
+    if (isStillShown()) this.draft = { id: Symbol(), place, version, form, original: text.value, text: text.value }
     return undefined
+  }
+
+  /** Puts a file in the place of that draft's text. @returns why it could not be read */
+  loadFile(draft: Draft, file: File): Promise<Message | undefined> {
+    const { bridge } = this.#values.around
+    return this.#values.whileBusy(this.address, async () => {
+      const sent = await sendFile(bridge, file)
+      if (!sent.ok) return sent.message
+      const read = await bridge.call('values.readFile', { transfer: sent.value, isGzip: draft.form.isGzip === true })
+      if (!read.ok) return read.message
+      const text = await receiveText(bridge, read.value.transfer)
+      if (!text.ok) return text.message
+      if (this.draft === draft)
+        this.draft = { ...draft, id: Symbol(), form: read.value.form, original: undefined, text: text.value }
+      return undefined
+    })
   }
 
   /** @param onDone runs before the key is read again */
@@ -97,13 +123,19 @@ export class OpenKey {
   }
 
   /** The same for a draft, which replaces the value of that version. */
-  async save(draft: Draft, version: string, onDone: () => void): Promise<EditResult> {
-    return this.#after({ kind: 'change' }, await this.#values.save(this.address, draft, version), onDone)
+  save(draft: Draft, version: string, onDone: () => void): Promise<EditResult> {
+    return this.#values.whileBusy(this.address, async () =>
+      this.#after({ kind: 'change' }, await this.#values.save(this.address, draft, version), () => {
+        if (this.draft === draft) this.draft = undefined
+        onDone()
+      }),
+    )
   }
 
   async #after(edit: Done, result: EditResult, onDone: () => void): Promise<EditResult> {
     if (result.outcome === 'refused') return result
     if (result.outcome === 'done') onDone()
+    if (this.#isClosed) this.#values.lateEditCount++
     if (result.outcome === 'done' && edit.kind === 'rename') this.#moveDraft({ ...this.address, key: edit.to })
     else await this.refresh()
     if (result.outcome === 'done') this.#onEdited(edit, this.head.value?.type === 'none')
@@ -123,6 +155,7 @@ export class OpenKey {
 
   /** A draft is kept only if something was typed. */
   close(): void {
-    if (this.draft !== undefined && isUnchanged(this.draft)) this.draft = undefined
+    this.#isClosed = true
+    if (this.draft !== undefined && !this.isBusy && isUnchanged(this.draft)) this.draft = undefined
   }
 }

@@ -12,7 +12,6 @@ export function mustBeOpened({ place, version }: MemberRow): boolean {
 /** The member that is being changed in its row. Of a sorted set, that is the score. */
 export class RowEdit {
   problem = $state<string>()
-  isBusy = $state(false)
   readonly #values: Values
   readonly #open: OpenKey
   #isShown = true
@@ -20,7 +19,11 @@ export class RowEdit {
   constructor(values: Values, open: OpenKey) {
     this.#values = values
     this.#open = open
-    open.isRowEdited = this.current !== undefined
+    open.hasRows = true
+  }
+
+  get isBusy(): boolean {
+    return this.#open.isBusy
   }
 
   get current(): RowDraft | undefined {
@@ -55,18 +58,18 @@ export class RowEdit {
     const text = textOf(row.seen)
     if (text === undefined || text.length > MAX_ROW_CHARS || text.includes('\n')) return false
     this.#values.setRowDraft(this.#open.address, { ...row, text })
-    ;[this.problem, this.#open.isRowEdited] = [undefined, true]
+    ;[this.problem, this.#open.hasRows] = [undefined, true]
     return true
   }
 
   end(): void {
     this.#values.setRowDraft(this.#open.address, undefined)
-    ;[this.problem, this.#open.isRowEdited] = [undefined, false]
+    this.problem = undefined
   }
 
   /** The rows leave the screen. What was typed waits for their return. */
   leave(): void {
-    ;[this.#isShown, this.#open.isRowEdited] = [false, false]
+    ;[this.#isShown, this.#open.hasRows] = [false, false]
     if (this.current !== undefined && this.text === textOf(this.current.seen)) this.end()
   }
 
@@ -82,12 +85,12 @@ export class RowEdit {
       place.type === 'zset'
         ? { kind: 'score', name: place.name, seenScore: seen.score!, score: this.text.trim() }
         : { kind: 'change', place, version: seen.version, value: { ...(seen.editable as TypedValue), text: this.text } }
-    this.isBusy = true
-    const result = await this.#open.edit(edit, () => this.text === text && this.end())
+    const result = await this.#values.whileBusy(this.#open.address, () =>
+      this.#open.edit(edit, () => this.text === text && this.end()),
+    )
     const { rowConflict } = this.#values.around.language.messages.values
     this.problem = result.outcome === 'changed' ? rowConflict : this.#values.problemOf(result)
     if (!this.#isShown) this.#values.tellOfFailure(this.#open.address, result)
-    this.isBusy = false
   }
 }
 

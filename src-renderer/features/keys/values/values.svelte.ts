@@ -1,4 +1,4 @@
-import { SvelteMap } from 'svelte/reactivity'
+import { SvelteMap, SvelteSet } from 'svelte/reactivity'
 import { createContext } from 'svelte'
 import type { Result } from '../../../../src-main/contract/errors.ts'
 import type { Edit, EditOutcome, OpenedValue, Place, TypedForm } from '../../../../src-main/contract/values.ts'
@@ -16,6 +16,8 @@ export interface KeyAddress extends KeyspaceAddress {
 
 /** An edit that is not saved yet. */
 export interface Draft {
+  /** Changes whenever the text comes from elsewhere than the editor, which then has to show it. */
+  readonly id: symbol
   readonly place: Place
   /** What it started from. */
   readonly version: string
@@ -37,10 +39,13 @@ export interface RowDraft extends SeenRow {
 
 export type EditResult = { readonly outcome: EditOutcome } | { readonly outcome: 'refused'; readonly message: Message }
 
-/** What outlasts the panel of one key: drafts, and a file that is being saved. */
+/** What outlasts the panel of one key: drafts, the work on them, and a file that is being saved. */
 export class Values {
   readonly around: FeatureContext
   readonly download: ValueDownload
+  /** Goes up when an edit ends after its panel has closed. Another panel may show that key by then. */
+  lateEditCount = $state(0)
+  readonly #busy = new SvelteSet<string>()
   readonly #drafts = new SvelteMap<string, Draft>()
   readonly #rowDrafts = new SvelteMap<string, RowDraft>()
 
@@ -56,6 +61,16 @@ export class Values {
   setDraft(address: KeyAddress, draft: Draft | undefined): void {
     if (draft === undefined) this.#drafts.delete(nameOf(address))
     else this.#drafts.set(nameOf(address), draft)
+  }
+
+  /** Its draft is being saved, or replaced by a file. Meanwhile it can't be changed or discarded, in any panel. */
+  isBusy(address: KeyAddress): boolean {
+    return this.#busy.has(nameOf(address))
+  }
+
+  whileBusy<T>(address: KeyAddress, work: () => Promise<T>): Promise<T> {
+    this.#busy.add(nameOf(address))
+    return work().finally(() => this.#busy.delete(nameOf(address)))
   }
 
   rowDraftOf(address: KeyAddress): RowDraft | undefined {

@@ -117,6 +117,8 @@ export const valuesEn = {
     conflict: 'The value has changed since you began to edit. The server now has:',
     conflictInList:
       'The list has changed since you began to edit, so this may be another item. The server now has at this index:',
+    conflictInParts: (part: number, count: number) =>
+      `(only part ${part} of ${count} is shown; other parts may have changed)`,
     now: 'What the server has now',
     stranded: 'What you were editing is no longer there. Your draft is kept until you discard it.',
     finishDraft: 'Save or discard your draft first.',

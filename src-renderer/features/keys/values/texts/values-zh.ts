@@ -130,6 +130,7 @@ export const valuesZh: typeof valuesEn = {
     oneLineHint: '缩进只是为了方便编辑。保存时仍和原来一样写成一行。',
     conflict: '你开始编辑之后，值已被修改。服务器上现在是：',
     conflictInList: '你开始编辑之后，列表已被修改，这可能是另一个元素。这个索引上现在是：',
+    conflictInParts: (part, count) => `（只显示第 ${part} 段，共 ${count} 段；其他段也可能已被修改）`,
     now: '服务器上现在的值',
     stranded: '你正在编辑的内容已不存在。草稿会一直保留，直到你放弃它。',
     finishDraft: '请先保存或放弃草稿。',
