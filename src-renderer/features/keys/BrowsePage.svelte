@@ -41,9 +41,8 @@
   function search(event: Event) {
     event.preventDefault()
     if (typed !== undefined)
-      keys.searchTyped(
-        typed,
-        (key) => app.values.draftOf({ ...app.connections.addressOf(connection.connectionId), key }) !== undefined,
+      keys.searchTyped(typed, (key) =>
+        app.values.hasDraft({ ...app.connections.addressOf(connection.connectionId), key }),
       )
   }
 

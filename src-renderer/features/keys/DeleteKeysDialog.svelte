@@ -33,8 +33,9 @@
       if (result.outcome !== 'done' && result.outcome !== 'gone') return { key, result }
       // It stays in the list, since it may be at a node that does not own its slot.
       if (result.outcome === 'gone') return void (goneCount++, results.selected.delete(key))
-      app.values.setDraft(address, undefined)
-      if (results === app.keys.results && app.keys.opened === key) app.keys.opened = undefined
+      if (!isClosed) app.values.dropDrafts(address)
+      if (app.values.hasDraft(address)) app.values.lateEditCount++
+      else if (results === app.keys.results && app.keys.opened === key) app.keys.opened = undefined
       await results.note({ removed: key })
       return undefined
     })

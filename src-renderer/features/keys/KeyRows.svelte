@@ -170,8 +170,8 @@
   }
 
   function openMenu(at: Point, opener: Element, event: Event) {
-    pointAt(indexAt(event) ?? active)
-    const row = results.rowAt(active)
+    // The keyboard stays where it is. Otherwise Delete would act on a row that nothing marks.
+    const row = results.rowAt(indexAt(event) ?? active)
     const { left, bottom } = document.getElementById(`${id}-${active}`)?.getBoundingClientRect() ?? {
       left: at.x,
       bottom: at.y,

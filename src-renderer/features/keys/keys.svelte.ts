@@ -27,7 +27,9 @@ export class Keys {
   /** Goes up when the user chooses the key that is open already, which is then read again. */
   reopenCount = $state(0)
   /** What the open key is to ask as soon as it is read. */
-  wanted = $state.raw<{ readonly name: string; readonly what: KeyDialog } | undefined>(undefined)
+  wanted = $state.raw<
+    { readonly shownId: string | undefined; readonly name: string; readonly what: KeyDialog } | undefined
+  >(undefined)
   /** The latest searches, newest first. Names may be anybody's data, so they are not stored. */
   recentPatterns = $state.raw<readonly string[]>([])
   #results = $state.raw<KeyResults | undefined>(undefined)
@@ -100,7 +102,7 @@ export class Keys {
   ask(name: string, what: KeyDialog): void {
     this.results?.selected.clear()
     this.opened = name
-    this.wanted = { name, what }
+    this.wanted = { shownId: this.#around.connections.shownId, name, what }
   }
 
   /** Turns to the list and searches. A key that is found by its name opens. */

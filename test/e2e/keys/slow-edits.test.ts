@@ -48,6 +48,32 @@ describe.skipIf(isMissing(CHROMIUM, 'slow edits'))('while other things go on', {
     await page.getByTestId('value-draft').waitFor()
   }
 
+  /** The page's next call of that name waits for `release`. */
+  const holdCall = (name: string) =>
+    page.evaluate((held) => {
+      const { send } = WebSocket.prototype
+      const asked = new Promise((resolve) => {
+        WebSocket.prototype.send = function (data) {
+          if (!String(data).includes(`"${held}"`)) return send.call(this, data)
+          WebSocket.prototype.send = send
+          resolve(() => send.call(this, data))
+        }
+      })
+      window.release = async () => (await asked)()
+    }, name)
+  const release = () => page.evaluate(() => window.release())
+  const inDialog = (name: string) => page.getByTestId('value-dialog').locator(`[name=${name}]`)
+
+  async function submitAndLeave() {
+    await holdCall('values.edit')
+    await click('value-dialog-submit')
+    await page.keyboard.press('Escape')
+    await page.getByTestId('value-dialog').waitFor({ state: 'detached' })
+  }
+
+  const openMember = (name: string) =>
+    page.getByTestId('value-panel').getByRole('button', { name, exact: true }).click()
+
   /** Leaves the key, comes back, and tries to change its draft. */
   async function expectLocked(name: string, text: string) {
     await open('other')
@@ -61,39 +87,86 @@ describe.skipIf(isMissing(CHROMIUM, 'slow edits'))('while other things go on', {
   it('a draft that is being saved stays locked, and then the saved value is shown', async () => {
     await beginDraft('saved', 'old')
     await replaceDraft(page, 'new')
-    await page.evaluate(() => {
-      const { send } = WebSocket.prototype
-      WebSocket.prototype.send = function (data) {
-        if (!String(data).includes('values.save')) return send.call(this, data)
-        WebSocket.prototype.send = send
-        window.release = () => send.call(this, data)
-      }
-    })
+    await holdCall('values.save')
     await click('value-save')
     await expectLocked('saved', 'new')
-    await page.evaluate(() => window.release())
+    await release()
     await shows('value-text', /^new$/)
     expect(await client.get('saved')).toBe('new')
   })
 
   it('a file that is being loaded appears in the editor that is open by then', async () => {
     await beginDraft('loaded', 'old')
-    await page.evaluate(() => {
-      const { arrayBuffer } = Blob.prototype
-      Blob.prototype.arrayBuffer = function () {
-        Blob.prototype.arrayBuffer = arrayBuffer
-        return new Promise((resolve) => (window.release = () => resolve(arrayBuffer.call(this))))
-      }
-    })
+    await holdCall('values.readFile')
     await page
       .locator('#view-panel input[type=file]')
       .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from('from the file') })
     await expectLocked('loaded', 'old')
-    await page.evaluate(() => window.release())
+    await release()
     await shows('value-draft', 'from the file')
     await click('value-save')
     await shows('value-text', 'from the file')
     expect(await client.get('loaded')).toBe('from the file')
+  })
+
+  it('a late removal leaves the member open that is being edited', async () => {
+    await client.hset('flags', { alice: 'off', bob: 'off', carol: 'off' })
+    await open('flags')
+    await openMember('alice')
+    await click('member-remove')
+    await submitAndLeave()
+    await click('member-back')
+    await openMember('bob')
+    await click('value-edit')
+    await replaceDraft(page, 'ON')
+    await release()
+    await shows('value-length', '2')
+    await shows('member-detail', 'bob')
+    await click('value-save')
+    await shows('value-text', 'ON')
+    expect(await client.hgetall('flags')).toEqual({ bob: 'ON', carol: 'off' })
+    await click('member-back')
+  })
+
+  it('a late addition leaves the next dialog as it is', async () => {
+    await click('members-add')
+    await inDialog('field').fill('dave')
+    await submitAndLeave()
+    await click('members-add')
+    await inDialog('field').fill('erin')
+    await release()
+    await shows('value-length', '3')
+    expect(await inDialog('field').inputValue()).toBe('erin')
+    await page.keyboard.press('Escape')
+  })
+
+  it('a late new key does not take the place of the editor', async () => {
+    await click('keys-new')
+    await inDialog('name').fill('late')
+    await submitAndLeave()
+    await beginDraft('typed', 'old')
+    await release()
+    await page.getByText('New key', { exact: true }).waitFor(WAIT)
+    expect([await client.exists('late'), await page.getByTestId('value-name').innerText()]).toEqual([1, 'typed'])
+    await click('value-discard')
+  })
+
+  it('commands do not run while a file loads, which goes on after a visit to another page', async () => {
+    await click('keys-page-commands')
+    await click('commands-draft')
+    await page.keyboard.insertText('INCR counter')
+    await holdCall('commands.readFile')
+    await page
+      .locator('#view-panel input[type=file]')
+      .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from('SET from file') })
+    await page.getByTestId('commands-draft').press('Control+Enter')
+    expect(await page.getByTestId('commands-run').isDisabled()).toBe(true)
+    await click('keys-page-browse')
+    await release()
+    await click('keys-page-commands')
+    await shows('commands-draft', 'SET from file')
+    expect(await client.exists('counter')).toBe(0)
+    await click('keys-page-browse')
   })
 
   it('a conflict with a long value says that it shows a part, and turns to the others', async () => {
@@ -124,6 +197,16 @@ describe.skipIf(isMissing(CHROMIUM, 'slow edits'))('while other things go on', {
     await shows('keys-count', '403 keys')
     for (const key of ['ArrowUp', 'ArrowUp', 'ArrowDown', 'ArrowDown']) await page.getByTestId('key-rows').press(key)
     await active.filter({ hasText: '{row}399' }).waitFor(WAIT)
+  })
+
+  it('a context menu leaves the keyboard at the marked key', async () => {
+    const rowOf = (name: string) => page.getByTestId('key-row').filter({ hasText: name })
+    await rowOf('{row}395').click()
+    await rowOf('{row}396').click({ button: 'right' })
+    await page.keyboard.press('Escape')
+    await page.getByTestId('key-rows').press('Delete')
+    expect(await page.getByTestId('keys-to-delete').innerText()).toBe('{row}395')
+    await page.keyboard.press('Escape')
   })
 
   it('a second scan with gaps drops the keys that it has not found', async () => {

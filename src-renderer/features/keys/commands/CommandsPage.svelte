@@ -112,8 +112,13 @@
     const mode = (draft.mode = /\.lua$/i.test(file.name) ? 'lua' : 'commands')
     if (editor?.mode !== mode) return
     const { code } = editor
-    draft.waitingFile = undefined
-    void untrack(() => draft.read(file)).then((read) => read && editor?.code === code && code.replace(read))
+    let isWanted = true
+    void untrack(() => draft.read(file)).then((read) => {
+      if (!isWanted) return
+      draft.waitingFile = undefined
+      if (read !== undefined) code.replace(read)
+    })
+    return () => (isWanted = false)
   })
 
   $effect(() => {
@@ -152,7 +157,7 @@
       onclick={runAll}
       data-testid="commands-run"
       title="Ctrl+Enter"
-      disabled={draft.isBusy}
+      disabled={!draft.canRun}
     >
       <Icon name="play" />{draft.mode === 'commands' ? text.runAll : text.run}
     </button>
@@ -163,7 +168,7 @@
         onclick={runSelection}
         data-testid="commands-run-selected"
         title="Ctrl+Shift+Enter"
-        disabled={draft.isBusy || !canRunSelection}
+        disabled={!draft.canRun || !canRunSelection}
       >
         {text.runSelection}
       </button>

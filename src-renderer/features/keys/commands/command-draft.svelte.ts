@@ -20,7 +20,7 @@ export class CommandDraft {
   goesOn = $state(false)
   /** The primary for commands without keys; undefined for the first. */
   home = $state.raw<NodeAddress>()
-  /** A file that the editor is to load as soon as it is there. */
+  /** A file that the editor is to load as soon as it is there, or is loading. */
   waitingFile = $state.raw<File>()
   plan = $state.raw<PlanSummary>()
   report = $state.raw<RunReport>()
@@ -38,6 +38,10 @@ export class CommandDraft {
 
   get #place(): KeyspaceAddress & { readonly home: NodeAddress | undefined } {
     return { ...this.#address, home: this.home }
+  }
+
+  get canRun(): boolean {
+    return !this.isBusy && this.waitingFile === undefined
   }
 
   /** Without lines, of the script. Where that can't be told, running it says why. */
@@ -59,7 +63,7 @@ export class CommandDraft {
 
   /** Sends nothing to a server. @returns undefined unless it can be run */
   async check(text: Text): Promise<PlanSummary | undefined> {
-    if (this.isBusy) return undefined
+    if (!this.canRun) return undefined
     const { bridge } = this.#around
     const asked = { ...this.#place, script: this.mode === 'lua' ? { ...this.script } : undefined }
     ;[this.isBusy, this.plan, this.report] = [true, undefined, undefined]

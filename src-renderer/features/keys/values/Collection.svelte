@@ -11,25 +11,27 @@
   const { open, type, isReadOnly }: { open: OpenKey; type: CollectionType; isReadOnly: boolean } = $props()
   const i18n = getLanguage()
   const words = $derived(i18n.messages.values)
-  let place = $state.raw<Place | undefined>(untrack(() => open.draft?.place))
+  let chosen = $state.raw<Place | undefined>(untrack(() => open.draft?.place))
+  /** A draft is only ever shown under the member that it is saved to. */
+  const place = $derived(open.draft?.place ?? chosen)
   let page = $state<'entries' | 'groups'>('entries')
   let action = $state.raw<StreamAction>()
   let opener: Element | null = null
 
-  function show(chosen: Place) {
+  function show(member: Place) {
     opener = document.activeElement
-    place = chosen
+    chosen = member
   }
 
   async function back() {
-    place = undefined
+    chosen = undefined
     await tick()
     if (opener instanceof HTMLElement) opener.focus()
   }
 </script>
 
 {#if place !== undefined && place.type !== 'string' && place.type !== 'ReJSON-RL'}
-  <MemberDetail {open} {place} {isReadOnly} onmove={(to) => (place = to)} onback={back} />
+  <MemberDetail {open} {place} {isReadOnly} onmove={(to) => (chosen = to)} onback={back} />
 {/if}
 <!-- It is only hidden, so that it is still on its page when the user comes back. -->
 <div class="members" class:away={place !== undefined}>

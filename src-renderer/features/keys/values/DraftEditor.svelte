@@ -43,14 +43,16 @@
   let isShown = true
   onDestroy(() => (isShown = false))
 
+  /** Nothing is written, so the panel has to show what the server has by now. */
+  function discard() {
+    const key = open
+    key.draft = undefined
+    return key.refresh()
+  }
+
   async function save() {
     if (draft === undefined || !canSave) return
-    if (isUnchanged(draft) && rival === undefined) {
-      // Nothing is written, so the panel has to show what the server has by now.
-      const key = open
-      key.draft = undefined
-      return key.refresh()
-    }
+    if (isUnchanged(draft) && rival === undefined) return discard()
     const [key, saved] = [open, onsaved]
     const answer = await key.save(draft, rival?.version ?? draft.version, () => saved?.())
     result = answer
@@ -128,13 +130,7 @@
       onchange={({ currentTarget }) => void load(currentTarget.files?.[0]).finally(() => (currentTarget.value = ''))}
     />
     <CopyButton text={() => draft.text.toString()} label={isViewed ? words.copyValue : words.copyDraft} />
-    <button
-      type="button"
-      class="button"
-      disabled={isBusy}
-      data-testid="value-discard"
-      onclick={() => (open.draft = undefined)}
-    >
+    <button type="button" class="button" disabled={isBusy} data-testid="value-discard" onclick={discard}>
       {isViewed ? i18n.messages.app.close : words.discard}
     </button>
     <button

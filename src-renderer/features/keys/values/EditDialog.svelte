@@ -17,7 +17,8 @@
     isReady?: boolean
     /** Whether closing the dialog ends work that is under way. */
     isStoppable?: boolean
-    run: () => Promise<EditResult>
+    /** Once the dialog has closed, the user may be typing elsewhere. The edit's end must then neither open, close nor clear anything. */
+    run: (isOpen: () => boolean) => Promise<EditResult>
     onclose: () => void
     children: Snippet
   }
@@ -42,9 +43,11 @@
   let form = $state<HTMLFormElement>()
 
   let isLeftRunning = false
+  let isDismissed = false
 
   function dismiss() {
     isLeftRunning = isBusy && !isStoppable
+    isDismissed = true
     onclose()
   }
 
@@ -52,11 +55,11 @@
     event.preventDefault()
     isBusy = true
     result = undefined
-    const [ownTitle, answer] = [title, await run()]
+    const [ownTitle, answer] = [title, await run(() => !isDismissed && form?.isConnected === true)]
     isBusy = false
     result = answer
     if (answer.outcome === 'done' && isLeftRunning) notices.tell(ownTitle, i18n.messages.values.lateSuccess, 'warn')
-    else if (answer.outcome === 'done') onclose()
+    else if (answer.outcome === 'done') return isDismissed ? undefined : onclose()
     // The dialog goes when its key does, and the user may have closed it.
     else if (!form?.isConnected) notices.fail({ code: 'REFUSED', message: values.problemOf(answer)! })
   }

@@ -7,6 +7,7 @@
   import { formatTimeLeft } from './member-form.ts'
   import { formatBytes, formatCount } from '../../../../src-main/shared/format.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { keyspaceId } from '../../connect/connections.svelte.ts'
   import { getKeys, type KeyDialog } from '../keys.svelte.ts'
   import type { OpenKey } from './open-key.svelte.ts'
   import EditDialog from './EditDialog.svelte'
@@ -22,7 +23,7 @@
   const name = $derived(open.address.key)
   const head = $derived(open.head.value)
   const isThere = $derived(head !== undefined && head.type !== 'none')
-  const isLocked = $derived(connection.readOnly || !isThere)
+  const isLocked = $derived(connection.readOnly || !isThere || open.isBusy)
   const MAX_SHOWN_CHARS = 500
   const shownName = $derived(name.length > MAX_SHOWN_CHARS ? `${name.slice(0, MAX_SHOWN_CHARS)}…` : name)
   let asked = $state<KeyDialog | 'delete'>()
@@ -44,9 +45,9 @@
 
   $effect(() => {
     const { wanted } = keys
-    if (wanted === undefined || head === undefined) return
+    if (wanted === undefined || head === undefined || open.isBusy) return
     keys.wanted = undefined
-    if (wanted.name === name && !isLocked) asked = wanted.what
+    if (wanted.name === name && wanted.shownId === keyspaceId(open.address) && !isLocked) asked = wanted.what
   })
 </script>
 
@@ -145,7 +146,7 @@
     lead={words.deleteLead}
     action={words.delete}
     isGrave
-    run={() => open.edit({ kind: 'delete' }, () => (open.draft = undefined))}
+    run={(isOpen) => open.edit({ kind: 'delete' }, { isOpen, onDone: () => values.dropDrafts(open.address) })}
     onclose={close}
   >
     <p class="mono doomed"><bdi>{shownName}</bdi></p>

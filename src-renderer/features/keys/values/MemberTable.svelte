@@ -151,7 +151,11 @@
     key={open.address.key}
     title={words.addTitles[addedType]}
     action={words.add}
-    run={() => open.edit({ kind: 'add', member: memberOf(addedType, form) }, () => (form = emptyMemberForm()))}
+    run={(isOpen) =>
+      open.edit(
+        { kind: 'add', member: memberOf(addedType, form) },
+        { isOpen, onDone: () => (form = emptyMemberForm()) },
+      )}
     onclose={() => (isAdding = false)}
   >
     <MemberFields type={addedType} bind:form />

@@ -3,6 +3,7 @@
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
   import { emptyMemberForm, KEY_TYPES, memberOf } from './member-form.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getKeys } from '../keys.svelte.ts'
   import { getKeyspace } from '../keyspace-context.ts'
   import EditDialog from './EditDialog.svelte'
   import ExpiryField from './ExpiryField.svelte'
@@ -18,6 +19,7 @@
   }: { connection: ConnectionInfo; prefix: string; oncreated: (name: string) => void; onclose: () => void } = $props()
   const i18n = getLanguage()
   const values = getValues()
+  const keys = getKeys()
   const address = getKeyspace()
   const words = $derived(i18n.messages.values)
   let name = $state(untrack(() => prefix))
@@ -25,10 +27,11 @@
   let form = $state(emptyMemberForm())
   let ttlMs = $state<number>()
 
-  async function create() {
+  async function create(isOpen: () => boolean) {
     const key = name
     const result = await values.edit({ ...address, key }, { kind: 'create', member: memberOf(type, form), ttlMs })
-    if (result.outcome === 'done') oncreated(key)
+    if (result.outcome === 'done' && isOpen()) oncreated(key)
+    else if (result.outcome === 'done') keys.outdate()
     return result
   }
 </script>

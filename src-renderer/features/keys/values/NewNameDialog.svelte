@@ -18,8 +18,8 @@
   )
   let name = $state(untrack(() => open.address.key))
 
-  async function run() {
-    const result = await open.edit({ kind, to: name })
+  async function run(isOpen: () => boolean) {
+    const result = await open.edit({ kind, to: name }, { isOpen })
     if (['both', 'unknown', 'unconfirmed', 'lacking'].includes(result.outcome)) keys.outdate()
     return result
   }

@@ -23,7 +23,8 @@
   lead={open.head.value?.length === 1 && place.type !== 'stream' ? words.removeLastLead : words.removeLead}
   action={words.remove}
   isGrave
-  run={() => open.edit({ kind: 'remove', place, version: seen.version, seenScore: seen.score }, ondone)}
+  run={(isOpen) =>
+    open.edit({ kind: 'remove', place, version: seen.version, seenScore: seen.score }, { isOpen, onDone: ondone })}
   {onclose}
 >
   <p class="mono truncate">

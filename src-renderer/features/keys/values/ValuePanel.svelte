@@ -49,10 +49,11 @@
   )
   let isShown = true
 
-  function edited(edit: Done, isGone: boolean) {
+  function edited(edit: Done, isGone: boolean, isLate: boolean) {
     // The list would take the news for that of the key that is open by now.
     if (!isShown) return void ((isGone || 'to' in edit) && keys.outdate())
     if (edit.kind === 'rename') onrenamed(edit.to)
+    else if ((edit.kind === 'duplicate' && isLate) || (isGone && values.hasDraft(open.address))) keys.outdate()
     else if (edit.kind === 'duplicate') onduplicated(edit.to)
     else if (isGone) ongone()
     else onchanged()

@@ -7,6 +7,16 @@ import { type Draft, type EditResult, isUnchanged, type KeyAddress, type Values 
 /** What the list of keys has to know of an edit. */
 export type Done = Extract<Edit, { to: string }> | { readonly kind: Exclude<Edit['kind'], 'rename' | 'duplicate'> }
 
+/** The dialog or editor that has asked for an edit. */
+interface Asker {
+  readonly isOpen?: () => boolean
+  /** Runs before the key is read again, and only while the asker is open. */
+  readonly onDone?: (() => void) | undefined
+}
+
+/** @param isLate the user has gone on to something else meanwhile */
+type OnEdited = (edit: Done, isGone: boolean, isLate: boolean) => void
+
 /** The answer to the latest of several calls. */
 export class Latest<T> {
   value = $state.raw<T>()
@@ -45,9 +55,9 @@ export class OpenKey {
   hasRows = false
   #isClosed = false
   readonly #values: Values
-  readonly #onEdited: (edit: Done, isGone: boolean) => void
+  readonly #onEdited: OnEdited
 
-  constructor(values: Values, address: KeyAddress, onEdited: (edit: Done, isGone: boolean) => void) {
+  constructor(values: Values, address: KeyAddress, onEdited: OnEdited) {
     this.#values = values
     this.address = address
     this.#onEdited = onEdited
@@ -103,7 +113,7 @@ export class OpenKey {
 
   /** Puts a file in the place of that draft's text. @returns why it could not be read */
   loadFile(draft: Draft, file: File): Promise<Message | undefined> {
-    const { bridge } = this.#values.around
+    const { bridge, language } = this.#values.around
     return this.#values.whileBusy(this.address, async () => {
       const sent = await sendFile(bridge, file)
       if (!sent.ok) return sent.message
@@ -111,34 +121,35 @@ export class OpenKey {
       if (!read.ok) return read.message
       const text = await receiveText(bridge, read.value.transfer)
       if (!text.ok) return text.message
-      if (this.draft === draft)
-        this.draft = { ...draft, id: Symbol(), form: read.value.form, original: undefined, text: text.value }
+      if (this.draft !== draft) return language.messages.values.outcomes.gone
+      this.draft = { ...draft, id: Symbol(), form: read.value.form, original: undefined, text: text.value }
       return undefined
     })
   }
 
-  /** @param onDone runs before the key is read again */
-  async edit(edit: Edit, onDone: () => void = () => undefined): Promise<EditResult> {
-    return this.#after(edit, await this.#values.edit(this.address, edit), onDone)
+  async edit(edit: Edit, asker: Asker = {}): Promise<EditResult> {
+    return this.#after(edit, await this.#values.edit(this.address, edit), asker)
   }
 
   /** The same for a draft, which replaces the value of that version. */
   save(draft: Draft, version: string, onDone: () => void): Promise<EditResult> {
     return this.#values.whileBusy(this.address, async () =>
-      this.#after({ kind: 'change' }, await this.#values.save(this.address, draft, version), () => {
-        if (this.draft === draft) this.draft = undefined
-        onDone()
+      this.#after({ kind: 'change' }, await this.#values.save(this.address, draft, version), {
+        onDone: () => {
+          if (this.draft === draft) this.draft = undefined
+          onDone()
+        },
       }),
     )
   }
 
-  async #after(edit: Done, result: EditResult, onDone: () => void): Promise<EditResult> {
+  async #after(edit: Done, result: EditResult, { isOpen, onDone }: Asker): Promise<EditResult> {
     if (result.outcome === 'refused') return result
-    if (result.outcome === 'done') onDone()
+    if (result.outcome === 'done' && isOpen?.() !== false) onDone?.()
     if (this.#isClosed) this.#values.lateEditCount++
     if (result.outcome === 'done' && edit.kind === 'rename') this.#moveDraft({ ...this.address, key: edit.to })
     else await this.refresh()
-    if (result.outcome === 'done') this.#onEdited(edit, this.head.value?.type === 'none')
+    if (result.outcome === 'done') this.#onEdited(edit, this.head.value?.type === 'none', isOpen?.() === false)
     return result
   }
 

@@ -86,7 +86,7 @@ export class RowEdit {
         ? { kind: 'score', name: place.name, seenScore: seen.score!, score: this.text.trim() }
         : { kind: 'change', place, version: seen.version, value: { ...(seen.editable as TypedValue), text: this.text } }
     const result = await this.#values.whileBusy(this.#open.address, () =>
-      this.#open.edit(edit, () => this.text === text && this.end()),
+      this.#open.edit(edit, { onDone: () => this.text === text && this.end() }),
     )
     const { rowConflict } = this.#values.around.language.messages.values
     this.problem = result.outcome === 'changed' ? rowConflict : this.#values.problemOf(result)

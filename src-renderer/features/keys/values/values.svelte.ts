@@ -82,6 +82,15 @@ export class Values {
     else this.#rowDrafts.set(nameOf(address), draft)
   }
 
+  hasDraft(address: KeyAddress): boolean {
+    return this.#drafts.has(nameOf(address)) || this.#rowDrafts.has(nameOf(address))
+  }
+
+  dropDrafts(address: KeyAddress): void {
+    this.setDraft(address, undefined)
+    this.setRowDraft(address, undefined)
+  }
+
   async edit(address: KeyAddress, edit: Edit): Promise<EditResult> {
     return editResultOf(await this.around.bridge.call('values.edit', { ...address, edit }))
   }
