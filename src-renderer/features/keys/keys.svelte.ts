@@ -89,7 +89,10 @@ export class Keys {
   }
 
   commandsAt(address: KeyspaceAddress): CommandDraft {
-    return (this.#commandDrafts[keyspaceId(address)] ??= new CommandDraft(this.#around, address, () => this.outdate()))
+    return (this.#commandDrafts[keyspaceId(address)] ??= new CommandDraft(this.#around, address, () => {
+      this.outdate()
+      this.reopenCount++
+    }))
   }
 
   /** Turns to the list and opens a key. */
@@ -103,6 +106,9 @@ export class Keys {
     this.results?.selected.clear()
     this.opened = name
     this.wanted = { shownId: this.#around.connections.shownId, name, what }
+    // A dialog that opened after the user has gone on would take what they type elsewhere, and their Enter.
+    for (const type of ['keydown', 'pointerdown'])
+      addEventListener(type, this.#dropWanted, { capture: true, once: true })
   }
 
   /** Turns to the list and searches. A key that is found by its name opens. */
@@ -153,6 +159,8 @@ export class Keys {
     this.#filters.set(this.#around.connections.shownId, filter)
     this.#isOutdated = false
   }
+
+  readonly #dropWanted = (): void => (this.wanted = undefined)
 
   #turnToList(): void {
     this.page = 'browse'

@@ -109,6 +109,18 @@ describe.skipIf(isMissing(CHROMIUM, 'slow edits'))('while other things go on', {
     expect(await client.get('loaded')).toBe('from the file')
   })
 
+  it('a draft whose key goes keeps its caret', async () => {
+    await beginDraft('going', 'hello')
+    await page.getByTestId('value-draft').press('End')
+    await page.keyboard.type(' the')
+    await client.del('going')
+    await page.getByTestId('value-refresh').dispatchEvent('click')
+    await page.getByTestId('value-stranded').waitFor(WAIT)
+    await page.getByTestId('value-draft').pressSequentially(' fox')
+    expect(await page.getByTestId('value-draft').innerText()).toBe('hello the fox')
+    await click('value-discard')
+  })
+
   it('a late removal leaves the member open that is being edited', async () => {
     await client.hset('flags', { alice: 'off', bob: 'off', carol: 'off' })
     await open('flags')
@@ -138,6 +150,42 @@ describe.skipIf(isMissing(CHROMIUM, 'slow edits'))('while other things go on', {
     await shows('value-length', '3')
     expect(await inDialog('field').inputValue()).toBe('erin')
     await page.keyboard.press('Escape')
+  })
+
+  it('a row that moves while it is edited keeps its caret', async () => {
+    await page.getByTestId('member-row').filter({ hasText: 'carol' }).locator('.tool button').first().click()
+    await page.getByTestId('row-draft').waitFor()
+    await page.keyboard.type('the quick ')
+    await client.hdel('flags', 'bob')
+    await page.getByTestId('value-refresh').dispatchEvent('click')
+    await expect.poll(() => page.getByTestId('member-row').count(), WAIT).toBe(2)
+    await page.keyboard.type('fox\n')
+    await expect.poll(() => client.hget('flags', 'carol'), WAIT).toBe('the quick fox')
+  })
+
+  it('an addition to a key that has gone keeps its text', async () => {
+    await click('members-add')
+    await inDialog('field').fill('frank')
+    await client.del('flags')
+    await click('value-dialog-submit')
+    await shows('value-dialog-problem', 'no longer there')
+    expect(await inDialog('field').inputValue()).toBe('frank')
+    await page.keyboard.press('Escape')
+    await page.getByTestId('value-gone').waitFor()
+  })
+
+  it('the dialog of F2 does not open once the user has gone on', async () => {
+    await search('[ls][ao][av]*ed')
+    await shows('keys-count', '2 keys')
+    await page.getByTestId('key-rows').press('Home')
+    await holdCall('values.head')
+    await page.keyboard.press('F2')
+    await click('keys-pattern')
+    await release()
+    await shows('value-name', 'loaded')
+    await page.getByTestId('value-facts').waitFor()
+    await page.waitForTimeout(300)
+    expect(await page.getByTestId('value-dialog').count()).toBe(0)
   })
 
   it('a late new key does not take the place of the editor', async () => {

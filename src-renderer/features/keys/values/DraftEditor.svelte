@@ -1,9 +1,14 @@
+<script lang="ts" module>
+  /** An editor may be made anew while the user types, as when its key expires. It then keeps its caret and history. */
+  const earlierStates = new WeakMap<Text, EditorState>()
+</script>
+
 <script lang="ts">
   import { onDestroy, type Snippet, untrack } from 'svelte'
   import type { OpenedValue } from '../../../../src-main/contract/values.ts'
   import { MAX_EDITED_BYTES } from '../../../../src-main/shared/value-limits.ts'
   import CopyButton from '../../../ui/CopyButton.svelte'
-  import type { CodeEditor } from '../../../ui/editor/code-editor.ts'
+  import type { CodeEditor, EditorState, Text } from '../../../ui/editor/code-editor.ts'
   import Icon from '../../../ui/Icon.svelte'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import type { OpenKey } from './open-key.svelte.ts'
@@ -75,6 +80,7 @@
       if (isOver || key.draft === undefined) return
       editor = new CodeEditor(host, {
         text: key.draft.text,
+        earlier: earlierStates.get(key.draft.text),
         isJson: key.draft.form.as === 'json',
         label: words.value,
         testId: 'value-draft',
@@ -86,7 +92,9 @@
     })
     return () => {
       isOver = true
-      untrack(() => editor)?.destroy()
+      const shown = untrack(() => editor)
+      if (shown !== undefined) earlierStates.set(shown.state.doc, shown.state)
+      shown?.destroy()
       editor = undefined
     }
   }

@@ -67,7 +67,12 @@
 
 <!-- It stays open, with what was typed, until the edit is done. -->
 <Dialog {title} {lead} onclose={dismiss} testId="value-dialog">
-  <form class="form-stack" onsubmit={submit} bind:this={form}>
+  <form
+    class="form-stack"
+    onsubmit={submit}
+    onbeforeinput={(event) => isBusy && event.preventDefault()}
+    bind:this={form}
+  >
     {@render children()}
     <WritesTo {key} />
     {#if problem}<p class="problem wrap-anywhere" role="alert" data-testid="value-dialog-problem">{problem}</p>{/if}

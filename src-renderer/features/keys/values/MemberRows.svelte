@@ -31,12 +31,15 @@
   const hasTools = $derived(type !== 'array' && type !== 'vectorset')
   let toRemove = $state.raw<SeenRow>()
   let opener: Element | null = null
+  /** When the rows move, the field is made anew while the user types. */
+  let selection: [start: number | null, end: number | null] | undefined
   onDestroy(() => edit.leave())
 
   async function begin(row: MemberRow) {
     if (mustBeOpened(row)) return onopen(row.place!)
     opener = document.activeElement
     const read = await edit.read(row)
+    selection = undefined
     if (read !== undefined && !edit.begin(read)) onopen(read.place)
   }
 
@@ -54,9 +57,11 @@
 
   /** The field comes with the server's answer. By then the user may be typing elsewhere, and Enter here would save that. */
   function takeFocus(input: HTMLInputElement) {
-    if (opener === null || !isFocusFree()) return
+    if (opener === null || !isFocusFree()) return undefined
     input.focus()
-    input.select()
+    if (selection === undefined) input.select()
+    else input.setSelectionRange(...selection)
+    return () => (selection = [input.selectionStart, input.selectionEnd])
   }
 
   function isFocusFree(): boolean {

@@ -40,7 +40,6 @@
   let isReversed = $state(untrack(() => type === 'stream'))
   /** Where each page up to the shown one starts. */
   let cursors = $state.raw<readonly (string | undefined)[]>([undefined])
-  let isAdding = $state(false)
   let form = $state(emptyMemberForm())
   let scroller = $state<HTMLElement>()
 
@@ -125,7 +124,7 @@
       disabled={isReadOnly}
       title={isReadOnly ? i18n.messages.errors.READ_ONLY : undefined}
       data-testid="members-add"
-      onclick={() => (isAdding = true)}
+      onclick={() => (open.addingTo = type)}
     >
       <Icon name="plus" size={14} />{words.add}
     </button>{/if}
@@ -146,7 +145,7 @@
   rowCount={rows.length}
 />
 
-{#if isAdding && addedType}
+{#if open.addingTo && addedType}
   <EditDialog
     key={open.address.key}
     title={words.addTitles[addedType]}
@@ -156,7 +155,7 @@
         { kind: 'add', member: memberOf(addedType, form) },
         { isOpen, onDone: () => (form = emptyMemberForm()) },
       )}
-    onclose={() => (isAdding = false)}
+    onclose={() => (open.addingTo = undefined)}
   >
     <MemberFields type={addedType} bind:form />
   </EditDialog>

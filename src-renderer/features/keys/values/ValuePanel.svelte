@@ -36,7 +36,8 @@
   const open = untrack(() => new OpenKey(values, { ...address, key: name }, edited))
   const head = $derived(open.head.value)
   const type = $derived(
-    [...KEY_TYPES, 'ReJSON-RL' as const, 'array' as const, 'vectorset' as const].find((each) => each === head?.type),
+    open.addingTo ??
+      [...KEY_TYPES, 'ReJSON-RL' as const, 'array' as const, 'vectorset' as const].find((each) => each === head?.type),
   )
   /** The key has gone, or has got another type, while it was edited. */
   const isDraftStranded = $derived(
@@ -53,7 +54,11 @@
     // The list would take the news for that of the key that is open by now.
     if (!isShown) return void ((isGone || 'to' in edit) && keys.outdate())
     if (edit.kind === 'rename') onrenamed(edit.to)
-    else if ((edit.kind === 'duplicate' && isLate) || (isGone && values.hasDraft(open.address))) keys.outdate()
+    else if (
+      (edit.kind === 'duplicate' && isLate) ||
+      (isGone && (values.hasDraft(open.address) || (isLate && open.addingTo !== undefined)))
+    )
+      keys.outdate()
     else if (edit.kind === 'duplicate') onduplicated(edit.to)
     else if (isGone) ongone()
     else onchanged()
@@ -107,7 +112,7 @@
   {/if}
   {#if isDraftStranded}
     <DraftEditor {open} current={null} isReadOnly={connection.readOnly} />
-  {:else if head?.type === 'none'}
+  {:else if head?.type === 'none' && open.addingTo === undefined}
     <div class="value-scroll" data-testid="value-gone">
       <EmptyState icon="hourglass" title={words.gone} hint={words.goneHint} />
     </div>

@@ -1,5 +1,12 @@
 import type { ErrorCode, Result } from '../../../../src-main/contract/errors.ts'
-import type { Edit, KeyHead, OpenedValue, Place, TypedForm } from '../../../../src-main/contract/values.ts'
+import type {
+  CollectionType,
+  Edit,
+  KeyHead,
+  OpenedValue,
+  Place,
+  TypedForm,
+} from '../../../../src-main/contract/values.ts'
 import type { Message } from '../../../../src-main/shared/message.ts'
 import { receiveText, sendFile } from './editor-transfer.ts'
 import { type Draft, type EditResult, isUnchanged, type KeyAddress, type Values } from './values.svelte.ts'
@@ -51,6 +58,8 @@ export class OpenKey {
   revision = $state(0)
   /** By `performance.now()`. */
   readAtMs = $state(0)
+  /** While a member is being typed. Its dialog stays even if the key goes, as a queue does when it is drained. */
+  addingTo = $state<CollectionType>()
   /** The rows of its members are on the screen. */
   hasRows = false
   #isClosed = false
