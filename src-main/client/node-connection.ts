@@ -283,7 +283,8 @@ export class NodeConnection {
   async tryLogin(given: Credentials | undefined, timeoutMs?: number): Promise<RespValue | undefined> {
     const credentials = given?.otherFor?.(this.address) ?? given
     if (credentials?.isFor?.(this.address) === false) return undefined
-    const reply = await logIn(credentials, (auth) => this.send(auth, timeoutMs)).catch((error: unknown) => {
+    let sent: readonly Bytes[] = []
+    const reply = await logIn(credentials, (auth) => this.send((sent = auth), timeoutMs)).catch((error: unknown) => {
       throw passwordFailure(error, this.address)
     })
     if (credentials?.renewal === undefined || reply?.type === 'error') return reply
@@ -296,6 +297,7 @@ export class NodeConnection {
       },
     })
     this.loginKeeper = keeper
+    keeper.followLogin(sent)
     this.onClosed(() => keeper.stop())
     return reply
   }

@@ -30,10 +30,12 @@ export class LoginKeeper {
   constructor(credentials: Credentials, connection: KeptConnection) {
     this.#credentials = credentials
     this.#connection = connection
-    this.#unlisten = credentials.renewal?.onRenewed(() => {
-      this.#isDue = true
-      this.#sendWhenIdle()
-    })
+    this.#unlisten = credentials.renewal?.onRenewed(() => this.#renew())
+  }
+
+  /** For a keeper that is made after the first login. The password may have been renewed while that was on its way. */
+  followLogin(auth: readonly Bytes[]): void {
+    if (authCommand(this.#credentials)?.at(-1) !== auth.at(-1)) this.#renew()
   }
 
   /** Call this before the commands are sent. */
@@ -54,6 +56,11 @@ export class LoginKeeper {
     this.#isDue = false
     this.#unlisten?.()
     clearTimeout(this.#idleCheck)
+  }
+
+  #renew(): void {
+    this.#isDue = true
+    this.#sendWhenIdle()
   }
 
   #note(args: readonly Bytes[]): void {

@@ -17,8 +17,9 @@ import { isKindMissing } from '../../tools/support/server-kinds.ts'
 import { byTier, variants } from '../../tools/support/tier.ts'
 import { TokenIssuer, USER } from './token-issuer.ts'
 
-const JOB_S = byTier(8, 60)
-const LIFETIME_MS = byTier(5000, 10_000)
+const JOB_S = byTier(15, 60)
+/** A token is renewed after half of it, so a process that stalls for the other half loses its connections. */
+const LIFETIME_MS = 12_000
 const KEY_COUNT = 2000
 
 let home: string
