@@ -96,6 +96,8 @@ const edit = v.variant('kind', [
 
 export const valueSchemas = {
   'values.head': v.object(ofKey),
+  /** A name that was typed for a new key, as the list of keys spells it. */
+  'values.exactName': v.object({ typed: key }),
   /** One page of a collection. */
   'values.members': v.object({
     ...ofKey,
@@ -155,6 +157,7 @@ export const valueTimeLimitsS = { 'values.edit': 90, 'values.save': 90 } as cons
 
 export interface ValueAnswers {
   'values.head': KeyHead
+  'values.exactName': string
   'values.members': MemberPage
   /** Null if nothing is at that place. */
   'values.open': OpenedValue | null

@@ -1,10 +1,12 @@
 import { Refusal } from '../contract/errors.ts'
 import type { Edit, EditorText, EditOutcome, ValueAnswers } from '../contract/values.ts'
 import { ConnectFailure } from '../client/connect-failure.ts'
-import { bytesFromExact } from '../shared/quoting/exact-text.ts'
+import { bytesFromExact, exactText } from '../shared/quoting/exact-text.ts'
 import type { Keyspace } from '../topology/connections/connections-data.ts'
+import { MAX_NAME_BYTES } from '../keys/browse/key-rows.ts'
 import type { EditedAs } from '../keys/formats/editable.ts'
 import { Formatter } from '../keys/formats/formatter.ts'
+import { valueMessages } from '../keys/messages/value.ts'
 import { asCommands } from '../keys/values/as-commands.ts'
 import { readHead } from '../keys/values/key-head.ts'
 import { KeyLine, ValueRefusal } from '../keys/values/key-line.ts'
@@ -34,6 +36,12 @@ export async function refusingValues<T>(work: () => Promise<T>): Promise<T> {
   }
 }
 
+function exactName(typed: string): string {
+  const name = bytesFromExact(typed)
+  if (name.length > MAX_NAME_BYTES) throw new Refusal('REFUSED', valueMessages.newNameTooLong(MAX_NAME_BYTES))
+  return exactText(name)
+}
+
 export function valueCalls({ connections }: ServiceContext, transfers: Transfers): CallTable<keyof ValueAnswers> {
   const formatter = new Formatter()
 
@@ -55,6 +63,7 @@ export function valueCalls({ connections }: ServiceContext, transfers: Transfers
 
   return {
     'values.head': (arg) => withKey(arg, readHead),
+    'values.exactName': ({ typed }) => exactName(typed),
     'values.members': (arg) => withKey(arg, (line) => readMembers(line, arg)),
     'values.open': (arg) =>
       withKey(arg, (line) => openValue(line, formatter, arg.place, arg.format ?? 'auto', arg.part ?? 0)),

@@ -22,7 +22,7 @@ export class BackButton {
 
   went(state: unknown): void {
     const view = viewIn(state)
-    if (view === undefined) history.pushState({ view: this.#layout.view }, '')
+    if (view === undefined || this.#layout.isViewAsking()) history.pushState({ view: this.#layout.view }, '')
     else this.#layout.view = view
   }
 }

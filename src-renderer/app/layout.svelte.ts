@@ -179,6 +179,11 @@ export class Layout {
   }
 
   /** Closes the dialog, and forgets what it was opened with. */
+  /** A view's own dialog would go with the view, and with it what was typed. */
+  isViewAsking(): boolean {
+    return this.dialog === undefined && document.querySelector('dialog:modal') !== null
+  }
+
   closeDialog(): void {
     this.dialog = undefined
     this.toImport = []

@@ -9,10 +9,12 @@
     testId?: string
     /** For forms with several columns; `all` takes whatever the window has. */
     wide?: boolean | 'all'
+    /** It can't be closed for now. */
+    isHeld?: boolean
     onclose: () => void
     children: Snippet
   }
-  const { title, lead, testId, wide = false, onclose, children }: Props = $props()
+  const { title, lead, testId, wide = false, isHeld = false, onclose, children }: Props = $props()
   const i18n = getLanguage()
   const headingId = $props.id()
   let isTypedIn = false
@@ -31,12 +33,15 @@
 
   /** The browser tells it late: another dialog may have taken the place of one that was removed. */
   function closed(event: Event & { currentTarget: HTMLDialogElement }) {
-    if (event.currentTarget.isConnected) onclose()
+    if (!event.currentTarget.isConnected) return
+    // In a browser without `closedby`, a second Escape closes it whatever the page says.
+    if (isHeld) event.currentTarget.showModal()
+    else onclose()
   }
 
   /** A slip of the mouse must not discard what was typed. */
   function closeOnBackdrop(event: MouseEvent & { currentTarget: HTMLDialogElement }) {
-    if (event.target === event.currentTarget && !isTypedIn) onclose()
+    if (event.target === event.currentTarget && !isTypedIn && !isHeld) onclose()
   }
 </script>
 
@@ -47,6 +52,8 @@
   {@attach openModal}
   aria-labelledby={headingId}
   data-testid={testId}
+  closedby={isHeld ? 'none' : undefined}
+  oncancel={(event) => isHeld && event.preventDefault()}
   onclose={closed}
   onmousedown={closeOnBackdrop}
   oninput={(event) => (isTypedIn ||= event instanceof InputEvent)}
@@ -57,7 +64,13 @@
         <h2 id={headingId}>{title}</h2>
         {#if lead}<p>{lead}</p>{/if}
       </div>
-      <button type="button" class="icon-button" onclick={onclose} aria-label={i18n.messages.app.close}>
+      <button
+        type="button"
+        class="icon-button"
+        disabled={isHeld}
+        onclick={onclose}
+        aria-label={i18n.messages.app.close}
+      >
         <Icon name="close" />
       </button>
     </header>

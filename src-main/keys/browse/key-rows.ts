@@ -10,7 +10,7 @@ import { compareNaturally } from './natural-order.ts'
 
 const MAX_LABEL_CHARS = 200
 /** A call takes names of 65,536 characters, and a byte may need four. */
-const MAX_NAME_BYTES = 16_000
+export const MAX_NAME_BYTES = 16_000
 export const MAX_PATTERN_CHARS = 4096
 
 /** A row as the page gets it. */

@@ -40,6 +40,8 @@ export const valueMessages = defineMessages('value', {
     `Keys are not renamed on ${service}: its RENAME can bring deleted members back, or take the value of another key.`,
   noRenameAcrossSlots: (service: string) =>
     `On ${service} a key can be renamed only within its slot. Keep its hash tag, or copy it with a bulk job and delete it then.`,
+  newNameTooLong: (maxBytes: number) =>
+    `A name of more than ${maxBytes} bytes could not be opened here. Nothing was written.`,
   tooLargeToRename: (megabytes: number) =>
     `The new name is in another slot, and only keys of up to ${megabytes} MB are moved there. A name with the same hash tag works for any size.`,
   wouldEvict: (node: string, free: string, policy: string) =>

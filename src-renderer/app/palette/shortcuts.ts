@@ -52,13 +52,13 @@ export const WINDOW_SHORTCUTS: readonly Shortcut[] = [
   {
     keys: HOME_KEYS,
     name: ({ tabs }) => tabs.home,
-    isPressed: (event, app) => isCommand(event, 'h') && event.shiftKey && !isViewAsking(app),
+    isPressed: (event, app) => isCommand(event, 'h') && event.shiftKey && !app.layout.isViewAsking(),
     run: ({ layout }) => (layout.view = 'home'),
   },
   ...NUMBERED_VIEWS.map((view, index): Shortcut => ({
     keys: keyName(String(index + 1)),
     name: ({ tabs }) => tabs[view],
-    isPressed: (event, app) => isCommand(event, String(index + 1)) && !event.shiftKey && !isViewAsking(app),
+    isPressed: (event, app) => isCommand(event, String(index + 1)) && !event.shiftKey && !app.layout.isViewAsking(),
     run: (app) => (view === 'lookup' ? lookUpKey(app) : (app.layout.view = view)),
   })),
   {
@@ -102,11 +102,6 @@ export function runShortcut(event: KeyboardEvent, app: App): void {
 
 function isCommand(event: KeyboardEvent, key: string): boolean {
   return (isMac ? event.metaKey : event.ctrlKey) && !event.altKey && event.key.toLowerCase() === key
-}
-
-/** A view's own dialog would go with the view, and with it what was typed. */
-function isViewAsking({ layout }: App): boolean {
-  return layout.dialog === undefined && document.querySelector('dialog:modal') !== null
 }
 
 function toggleSheet(sheet: 'settings' | 'shortcuts', layout: Layout): void {

@@ -34,7 +34,7 @@
       // It stays in the list, since it may be at a node that does not own its slot.
       if (result.outcome === 'gone') return void (goneCount++, results.selected.delete(key))
       if (!isClosed) app.values.dropDrafts(address)
-      if (app.values.hasDraft(address)) app.values.lateEditCount++
+      if (app.values.hasDraft(address)) app.keys.reopenCount++
       else if (results === app.keys.results && app.keys.opened === key) app.keys.opened = undefined
       await results.note({ removed: key })
       return undefined

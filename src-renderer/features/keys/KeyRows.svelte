@@ -269,7 +269,8 @@
     background: var(--accent-soft);
   }
 
-  .scroller:focus-visible .active {
+  /* Also after a click: Delete and F2 act on this row. */
+  .scroller:focus .active {
     outline: 2px solid var(--focus);
     outline-offset: -2px;
   }

@@ -24,7 +24,7 @@ export class Keys {
   sortedBy = $state<KeyMeasure>()
   /** 0 for never. */
   refreshEveryS = $state<(typeof REFRESH_INTERVALS_S)[number]>(0)
-  /** Goes up when the user chooses the key that is open already, which is then read again. */
+  /** Goes up when the open key is to be read again. */
   reopenCount = $state(0)
   /** What the open key is to ask as soon as it is read. */
   wanted = $state.raw<

@@ -35,6 +35,7 @@ export const valueZh: Translations['value'] = {
   unsafeRename: (service) => `不会在 ${service} 上重命名键：它的 RENAME 可能恢复已删除的成员，或取到另一个键的值。`,
   noRenameAcrossSlots: (service) =>
     `在 ${service} 上，键只能在其槽位内重命名。请保留哈希标签，或先用批量任务复制再删除。`,
+  newNameTooLong: (maxBytes) => `超过 ${maxBytes} 字节的键名无法在此打开。没有写入任何内容。`,
   tooLargeToRename: (megabytes) =>
     `新键名属于另一个槽，只有不超过 ${megabytes} MB 的键才能移过去。如果新键名的哈希标签相同，则不限大小。`,
   wouldEvict: (node, free, policy) =>

@@ -23,6 +23,8 @@ export interface EditorOptions {
   /** The words of the search panel, by their English ones. */
   readonly phrases: Readonly<Record<string, string>>
   onchange?(text: Text): void
+  /** A file was dropped on it. */
+  onfile(file: File): void
   /** Ctrl+Enter. */
   onsubmit(): void
 }
@@ -112,6 +114,15 @@ function typeOverSelection(event: InputEvent, view: EditorView): boolean {
   return true
 }
 
+/** CodeMirror would insert it as UTF-8, whatever it holds, and the window would take it for saved connections. */
+function passFile(event: DragEvent, options: EditorOptions): boolean {
+  const file = event.dataTransfer?.files[0]
+  if (file === undefined) return false
+  event.stopPropagation()
+  options.onfile(file)
+  return true
+}
+
 function jsonExtensions(): Extension {
   return [json(), syntaxHighlighting(HIGHLIGHTS), foldGutter(), bracketMatching(), indentOnInput(), shownEscapes]
 }
@@ -125,7 +136,7 @@ function extensionsOf(options: EditorOptions, language: Extension): Extension {
     highlightSpecialChars(),
     search({ top: true, literal: true }),
     EditorView.lineWrapping,
-    EditorView.domEventHandlers({ beforeinput: typeOverSelection }),
+    EditorView.domEventHandlers({ beforeinput: typeOverSelection, drop: (event) => passFile(event, options) }),
     options.extension ?? [],
     language,
     keymap.of([submit, ...defaultKeymap, ...historyKeymap, ...searchKeymap, ...foldKeymap]),

@@ -64,13 +64,6 @@ describe.skipIf(isMissing(CHROMIUM, 'slow edits'))('while other things go on', {
   const release = () => page.evaluate(() => window.release())
   const inDialog = (name: string) => page.getByTestId('value-dialog').locator(`[name=${name}]`)
 
-  async function submitAndLeave() {
-    await holdCall('values.edit')
-    await click('value-dialog-submit')
-    await page.keyboard.press('Escape')
-    await page.getByTestId('value-dialog').waitFor({ state: 'detached' })
-  }
-
   const openMember = (name: string) =>
     page.getByTestId('value-panel').getByRole('button', { name, exact: true }).click()
 
@@ -121,35 +114,95 @@ describe.skipIf(isMissing(CHROMIUM, 'slow edits'))('while other things go on', {
     await click('value-discard')
   })
 
-  it('a late removal leaves the member open that is being edited', async () => {
-    await client.hset('flags', { alice: 'off', bob: 'off', carol: 'off' })
-    await open('flags')
-    await openMember('alice')
-    await click('member-remove')
-    await submitAndLeave()
-    await click('member-back')
-    await openMember('bob')
-    await click('value-edit')
-    await replaceDraft(page, 'ON')
+  it('a dialog stays as it is until its edit has ended, and keeps its text if that fails', async () => {
+    await click('keys-new')
+    await inDialog('name').fill('other')
+    await inDialog('value').fill('typed')
+    await holdCall('values.edit')
+    await click('value-dialog-submit')
+    await shows('value-dialog', 'Waiting for the server')
+    for (const key of ['Escape', 'Escape', 'Escape', 'Control+1']) await page.keyboard.press(key)
+    await page.goBack()
+    await page.mouse.click(5, 5)
+    await inDialog('value').press('Z')
+    await picturesOf(page, 'edit-waiting')
     await release()
-    await shows('value-length', '2')
-    await shows('member-detail', 'bob')
-    await click('value-save')
-    await shows('value-text', 'ON')
-    expect(await client.hgetall('flags')).toEqual({ bob: 'ON', carol: 'off' })
-    await click('member-back')
+    await shows('value-dialog-problem', 'already')
+    expect([await inDialog('value').inputValue(), await client.get('other')]).toEqual(['typed', 'elsewhere'])
+    await page.keyboard.press('Escape')
+    await page.getByTestId('value-dialog').waitFor({ state: 'detached' })
   })
 
-  it('a late addition leaves the next dialog as it is', async () => {
-    await click('members-add')
-    await inDialog('field').fill('dave')
-    await submitAndLeave()
-    await click('members-add')
-    await inDialog('field').fill('erin')
-    await release()
-    await shows('value-length', '3')
-    expect(await inDialog('field').inputValue()).toBe('erin')
+  it('a draft is found again under the name that the list shows', async () => {
+    const rowOf = (name: string) => page.getByTestId('key-row').filter({ hasText: name })
+    await client.set('spelled', 'x')
+    await search('spel*')
+    await click('keys-new')
+    await inDialog('name').fill('spelt ')
+    await shows('value-name-preview', '"spelt "')
+    await picturesOf(page, 'name-preview')
+    await click('value-dialog-submit')
+    await shows('value-name', '"spelt "')
+    await click('value-edit')
+    await replaceDraft(page, 'my draft')
+    await click('value-rename')
+    await inDialog('name').fill('x'.repeat(16_001))
+    await click('value-dialog-submit')
+    await shows('value-dialog-problem', 'more than 16000 bytes')
+    await inDialog('name').fill('"spelt"')
+    await click('value-dialog-submit')
+    await shows('value-name', /^spelt$/)
+    await rowOf('spelled').click()
+    await shows('value-name', 'spelled')
+    await rowOf('spelt').click()
+    await shows('value-draft', 'my draft')
+    await click('value-discard')
+  })
+
+  it('a file that is dropped on the editor is loaded, unless it would replace changes', async () => {
+    const drop = async (text: string) =>
+      page.getByTestId('value-draft').dispatchEvent('drop', {
+        dataTransfer: await page.evaluateHandle((content) => {
+          const transfer = new DataTransfer()
+          transfer.items.add(new File([content], 'a.txt'))
+          return transfer
+        }, text),
+      })
+    await beginDraft('dropped', 'old')
+    await drop('first')
+    await shows('value-draft', /^first$/)
+    await drop('second')
+    await shows('value-edit-problem', 'was not loaded')
+    expect([await page.getByTestId('value-draft').innerText(), await page.locator('dialog').count()]).toEqual([
+      'first',
+      0,
+    ])
+    await click('value-discard')
+  })
+
+  it('the expiry dialog tells the time that is left now', async () => {
+    await client.set('expiring', 'v', 'EX', 36_000)
+    await open('expiring')
+    await shows('value-ttl', ' h')
+    await client.expire('expiring', 200)
+    await click('value-expiry')
+    await shows('value-expiry-kept', /in [1-3] min/)
     await page.keyboard.press('Escape')
+  })
+
+  it('a row is not edited behind a member that was opened meanwhile', async () => {
+    await client.hset('flags', { bob: 'off', carol: 'off', dave: 'off' })
+    await open('flags')
+    await page.getByTestId('member-row').first().waitFor(WAIT)
+    await holdCall('values.open')
+    await click('row-edit')
+    await openMember('dave')
+    await shows('value-text', 'off')
+    await release()
+    await click('value-refresh')
+    await click('member-back')
+    await page.waitForTimeout(300)
+    expect(await page.getByTestId('row-draft').count()).toBe(0)
   })
 
   it('a row that moves while it is edited keeps its caret', async () => {
@@ -186,17 +239,6 @@ describe.skipIf(isMissing(CHROMIUM, 'slow edits'))('while other things go on', {
     await page.getByTestId('value-facts').waitFor()
     await page.waitForTimeout(300)
     expect(await page.getByTestId('value-dialog').count()).toBe(0)
-  })
-
-  it('a late new key does not take the place of the editor', async () => {
-    await click('keys-new')
-    await inDialog('name').fill('late')
-    await submitAndLeave()
-    await beginDraft('typed', 'old')
-    await release()
-    await page.getByText('New key', { exact: true }).waitFor(WAIT)
-    expect([await client.exists('late'), await page.getByTestId('value-name').innerText()]).toEqual([1, 'typed'])
-    await click('value-discard')
   })
 
   it('commands do not run while a file loads, which goes on after a visit to another page', async () => {

@@ -60,6 +60,7 @@
         label,
         testId: 'commands-draft',
         phrases,
+        onfile: (file) => (draft.waitingFile = file),
         onsubmit: runAllUnlessSelected,
       })
       ;[editor, hasSelection] = [{ mode, code }, !code.state.selection.main.empty]

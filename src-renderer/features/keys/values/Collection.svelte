@@ -11,7 +11,8 @@
   const { open, type, isReadOnly }: { open: OpenKey; type: CollectionType; isReadOnly: boolean } = $props()
   const i18n = getLanguage()
   const words = $derived(i18n.messages.values)
-  let chosen = $state.raw<Place | undefined>(untrack(() => open.draft?.place))
+  /** A member of a set is its own name, so it is no longer there once its draft is saved. */
+  let chosen = $state.raw(untrack(() => (type === 'set' || type === 'zset' ? undefined : open.draft?.place)))
   /** A draft is only ever shown under the member that it is saved to. */
   const place = $derived(open.draft?.place ?? chosen)
   let page = $state<'entries' | 'groups'>('entries')

@@ -73,6 +73,13 @@
     if (!isShown && result !== undefined) values.tellOfFailure(key.address, result)
   }
 
+  /** Loading can't be undone, and a file may be dropped by mistake. */
+  function takeDropped(file: File) {
+    if (draft === undefined || isViewed) return
+    if (isUnchanged(draft)) void load(file)
+    else result = { outcome: 'refused', message: words.dropRefused }
+  }
+
   function showEditor(host: HTMLElement) {
     const key = open
     let isOver = false
@@ -86,6 +93,7 @@
         testId: 'value-draft',
         phrases: words.editorPhrases,
         onchange: (text) => (key.draft &&= { ...key.draft, text }),
+        onfile: takeDropped,
         onsubmit: () => void (rival === undefined && save()),
       })
       if (document.activeElement === document.body) editor.focus()

@@ -17,8 +17,7 @@
     isReady?: boolean
     /** Whether closing the dialog ends work that is under way. */
     isStoppable?: boolean
-    /** Once the dialog has closed, the user may be typing elsewhere. The edit's end must then neither open, close nor clear anything. */
-    run: (isOpen: () => boolean) => Promise<EditResult>
+    run: () => Promise<EditResult>
     onclose: () => void
     children: Snippet
   }
@@ -42,11 +41,11 @@
   const problem = $derived(values.problemOf(result))
   let form = $state<HTMLFormElement>()
 
-  let isLeftRunning = false
+  /** A write can't be called back, and its end must not surprise a user who has gone on to type elsewhere. */
+  const isHeld = $derived(isBusy && !isStoppable)
   let isDismissed = false
 
   function dismiss() {
-    isLeftRunning = isBusy && !isStoppable
     isDismissed = true
     onclose()
   }
@@ -55,18 +54,17 @@
     event.preventDefault()
     isBusy = true
     result = undefined
-    const [ownTitle, answer] = [title, await run(() => !isDismissed && form?.isConnected === true)]
+    const answer = await run()
     isBusy = false
     result = answer
-    if (answer.outcome === 'done' && isLeftRunning) notices.tell(ownTitle, i18n.messages.values.lateSuccess, 'warn')
-    else if (answer.outcome === 'done') return isDismissed ? undefined : onclose()
-    // The dialog goes when its key does, and the user may have closed it.
-    else if (!form?.isConnected) notices.fail({ code: 'REFUSED', message: values.problemOf(answer)! })
+    if (answer.outcome === 'done') return isDismissed ? undefined : onclose()
+    // The dialog goes when its key does, and the user may have stopped it.
+    if (!form?.isConnected) notices.fail({ code: 'REFUSED', message: values.problemOf(answer)! })
   }
 </script>
 
 <!-- It stays open, with what was typed, until the edit is done. -->
-<Dialog {title} {lead} onclose={dismiss} testId="value-dialog">
+<Dialog {title} {lead} {isHeld} onclose={dismiss} testId="value-dialog">
   <form
     class="form-stack"
     onsubmit={submit}
@@ -77,9 +75,8 @@
     <WritesTo {key} />
     {#if problem}<p class="problem wrap-anywhere" role="alert" data-testid="value-dialog-problem">{problem}</p>{/if}
     <footer class="button-row">
-      <button type="button" class="button" onclick={dismiss}>
-        {i18n.messages.app[isBusy && !isStoppable ? 'close' : 'cancel']}
-      </button>
+      <span class="flex-fill value-faint" role="status">{isBusy ? i18n.messages.values.waiting : ''}</span>
+      <button type="button" class="button" disabled={isHeld} onclick={dismiss}>{i18n.messages.app.cancel}</button>
       <button
         type="submit"
         class="button primary"

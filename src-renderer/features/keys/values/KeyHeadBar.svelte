@@ -45,7 +45,8 @@
 
   $effect(() => {
     const { wanted } = keys
-    if (wanted === undefined || head === undefined || open.isBusy) return
+    // A key that had gone may be back, and is being read again.
+    if (wanted === undefined || !isThere || open.isBusy) return
     keys.wanted = undefined
     if (wanted.name === name && wanted.shownId === keyspaceId(open.address) && !isLocked) asked = wanted.what
   })
@@ -146,7 +147,7 @@
     lead={words.deleteLead}
     action={words.delete}
     isGrave
-    run={(isOpen) => open.edit({ kind: 'delete' }, { isOpen, onDone: () => values.dropDrafts(open.address) })}
+    run={() => open.edit({ kind: 'delete' }, () => values.dropDrafts(open.address))}
     onclose={close}
   >
     <p class="mono doomed"><bdi>{shownName}</bdi></p>

@@ -31,31 +31,39 @@
   const hasTools = $derived(type !== 'array' && type !== 'vectorset')
   let toRemove = $state.raw<SeenRow>()
   let opener: Element | null = null
+  let askedCount = 0
   /** When the rows move, the field is made anew while the user types. */
   let selection: [start: number | null, end: number | null] | undefined
   onDestroy(() => edit.leave())
 
-  async function begin(row: MemberRow) {
-    if (mustBeOpened(row)) return onopen(row.place!)
+  /** @returns undefined if the member has to be opened, or the user has asked for something else before the answer came */
+  async function read(row: MemberRow): Promise<SeenRow | undefined> {
+    const turn = ++askedCount
+    if (mustBeOpened(row)) return void onopen(row.place!)
     opener = document.activeElement
-    const read = await edit.read(row)
+    const seen = await edit.read(row)
+    return turn === askedCount && edit.current === undefined && isFocusFree() ? seen : undefined
+  }
+
+  async function begin(row: MemberRow) {
+    const seen = await read(row)
+    if (seen === undefined) return
     selection = undefined
-    if (read !== undefined && !edit.begin(read)) onopen(read.place)
+    if (!edit.begin(seen)) onopen(seen.place)
   }
 
   async function askToRemove(row: MemberRow) {
-    if (mustBeOpened(row)) onopen(row.place!)
-    else toRemove = await edit.read(row)
+    toRemove = (await read(row)) ?? toRemove
   }
 
   async function finish(saves: boolean) {
     if (saves) await edit.save()
-    else if (!edit.isBusy) edit.end()
+    else edit.discard()
     await tick()
     if (edit.current === undefined && opener instanceof HTMLElement && isFocusFree()) opener.focus()
   }
 
-  /** The field comes with the server's answer. By then the user may be typing elsewhere, and Enter here would save that. */
+  /** The user may be typing elsewhere, and Enter here would save that. */
   function takeFocus(input: HTMLInputElement) {
     if (opener === null || !isFocusFree()) return undefined
     input.focus()
@@ -82,7 +90,9 @@
   }
 
   function openRow({ target }: Event, { place }: MemberRow) {
-    if (place !== undefined && edit.current === undefined && !(target as Element).closest('.tool')) onopen(place)
+    if (place === undefined || edit.current !== undefined || (target as Element).closest('.tool')) return
+    askedCount++
+    onopen(place)
   }
 </script>
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
+  import type { Result } from '../../../../src-main/contract/errors.ts'
   import type { CollectionType, MemberPage, Place } from '../../../../src-main/contract/values.ts'
   import Failure from '../../../ui/Failure.svelte'
   import Icon from '../../../ui/Icon.svelte'
@@ -47,16 +48,26 @@
     void open.revision
     const order = { ...open.address, type, pattern, scores, isReversed, speed: settings.scanSpeed }
     const first = cursors.at(-1)
+    let isWanted = true
+    // A search goes on until it has found something.
+    async function read(): Promise<Result<MemberPage>> {
+      for (let cursor = first; ;) {
+        const page = await values.around.bridge.call('values.members', { ...order, cursor })
+        cursor = page.ok && page.value.rows.length === 0 && isWanted && isFiltered ? page.value.next : undefined
+        if (cursor === undefined) return page
+      }
+    }
     // A call never rejects: its failure is in `latest.failure`, which is shown below.
-    void untrack(async () => {
-      // A search goes on until it has found something.
-      let cursor = first
-      do {
-        const page = await latest.take(values.around.bridge.call('values.members', { ...order, cursor }))
-        cursor = page?.rows.length === 0 && isFiltered ? page.next : undefined
-      } while (cursor !== undefined)
-    })
-    return () => latest.drop()
+    untrack(() => void latest.take(read()))
+    return () => {
+      isWanted = false
+      latest.drop()
+    }
+  })
+
+  $effect(() => {
+    open.isReadingMembers = latest.isLoading
+    return () => (open.isReadingMembers = false)
   })
 
   $effect(() => {
@@ -67,6 +78,8 @@
   function search(event?: Event) {
     event?.preventDefault()
     pattern = isFiltered ? typed : ''
+    // It may take long, and the old rows would pass for what it has found.
+    if (pattern !== '') latest.value = undefined
     const { min, max } = typedScores
     scores = pattern !== '' || min + max === '' ? undefined : { min: min || '-inf', max: max || '+inf' }
     cursors = [isFiltered || typed === '' ? undefined : type === 'vectorset' ? `>${typed}` : typed]
@@ -150,11 +163,7 @@
     key={open.address.key}
     title={words.addTitles[addedType]}
     action={words.add}
-    run={(isOpen) =>
-      open.edit(
-        { kind: 'add', member: memberOf(addedType, form) },
-        { isOpen, onDone: () => (form = emptyMemberForm()) },
-      )}
+    run={() => open.edit({ kind: 'add', member: memberOf(addedType, form) }, () => (form = emptyMemberForm()))}
     onclose={() => (open.addingTo = undefined)}
   >
     <MemberFields type={addedType} bind:form />

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte'
+  import { onDestroy, untrack } from 'svelte'
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
   import { emptyMemberForm, KEY_TYPES, memberOf } from './member-form.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
@@ -8,6 +8,7 @@
   import EditDialog from './EditDialog.svelte'
   import ExpiryField from './ExpiryField.svelte'
   import MemberFields from './MemberFields.svelte'
+  import NamePreview from './NamePreview.svelte'
   import './values.css'
   import { getValues } from './values.svelte.ts'
 
@@ -27,11 +28,13 @@
   let form = $state(emptyMemberForm())
   let ttlMs = $state<number>()
 
-  async function create(isOpen: () => boolean) {
-    const key = name
+  let isShown = true
+  onDestroy(() => (isShown = false))
+
+  async function create(key: string) {
     const result = await values.edit({ ...address, key }, { kind: 'create', member: memberOf(type, form), ttlMs })
-    if (result.outcome === 'done' && isOpen()) oncreated(key)
-    else if (result.outcome === 'done') keys.outdate()
+    if (result.outcome === 'done' && isShown) oncreated(key)
+    else if (['done', 'unknown', 'unconfirmed'].includes(result.outcome)) keys.outdate()
     return result
   }
 </script>
@@ -41,7 +44,7 @@
   lead={connection.readOnly ? i18n.messages.errors.READ_ONLY : words.newKeyLead}
   action={words.create}
   isReady={!connection.readOnly}
-  run={create}
+  run={() => values.withName(name, create)}
   {onclose}
 >
   <div class="first">
@@ -64,6 +67,7 @@
       </select>
     </label>
   </div>
+  <NamePreview typed={name} />
   <MemberFields {type} bind:form />
   <ExpiryField bind:ttlMs />
 </EditDialog>

@@ -3,11 +3,14 @@
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { getKeys } from '../keys.svelte.ts'
   import EditDialog from './EditDialog.svelte'
+  import NamePreview from './NamePreview.svelte'
   import type { OpenKey } from './open-key.svelte.ts'
+  import { getValues } from './values.svelte.ts'
 
   const { open, kind, onclose }: { open: OpenKey; kind: 'rename' | 'duplicate'; onclose: () => void } = $props()
   const i18n = getLanguage()
   const keys = getKeys()
+  const values = getValues()
   const words = $derived(i18n.messages.values)
   const lead = $derived(
     kind === 'duplicate'
@@ -18,8 +21,8 @@
   )
   let name = $state(untrack(() => open.address.key))
 
-  async function run(isOpen: () => boolean) {
-    const result = await open.edit({ kind, to: name }, { isOpen })
+  async function run(to: string) {
+    const result = await open.edit({ kind, to })
     if (['both', 'unknown', 'unconfirmed', 'lacking'].includes(result.outcome)) keys.outdate()
     return result
   }
@@ -31,7 +34,7 @@
   {lead}
   action={words[kind]}
   isReady={name !== open.address.key}
-  {run}
+  run={() => values.withName(name, run)}
   {onclose}
 >
   <!-- svelte-ignore a11y_autofocus -->
@@ -47,4 +50,5 @@
       spellcheck="false"
     />
   </label>
+  <NamePreview typed={name} />
 </EditDialog>

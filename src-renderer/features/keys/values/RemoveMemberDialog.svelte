@@ -23,8 +23,7 @@
   lead={open.head.value?.length === 1 && place.type !== 'stream' ? words.removeLastLead : words.removeLead}
   action={words.remove}
   isGrave
-  run={(isOpen) =>
-    open.edit({ kind: 'remove', place, version: seen.version, seenScore: seen.score }, { isOpen, onDone: ondone })}
+  run={() => open.edit({ kind: 'remove', place, version: seen.version, seenScore: seen.score }, ondone)}
   {onclose}
 >
   <p class="mono truncate">

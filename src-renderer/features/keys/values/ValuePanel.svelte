@@ -33,7 +33,9 @@
   const address = getKeyspace()
   const words = $derived(i18n.messages.values)
   const { download } = values
-  const open = untrack(() => new OpenKey(values, { ...address, key: name }, edited))
+  const open = untrack(
+    () => new OpenKey(values, { ...address, key: name }, { onEdited, onEndedLate: () => keys.reopenCount++ }),
+  )
   const head = $derived(open.head.value)
   const type = $derived(
     open.addingTo ??
@@ -50,16 +52,12 @@
   )
   let isShown = true
 
-  function edited(edit: Done, isGone: boolean, isLate: boolean) {
+  function onEdited(edit: Done, isGone: boolean) {
     // The list would take the news for that of the key that is open by now.
     if (!isShown) return void ((isGone || 'to' in edit) && keys.outdate())
     if (edit.kind === 'rename') onrenamed(edit.to)
-    else if (
-      (edit.kind === 'duplicate' && isLate) ||
-      (isGone && (values.hasDraft(open.address) || (isLate && open.addingTo !== undefined)))
-    )
-      keys.outdate()
     else if (edit.kind === 'duplicate') onduplicated(edit.to)
+    else if (isGone && values.hasDraft(open.address)) keys.outdate()
     else if (isGone) ongone()
     else onchanged()
   }
@@ -68,13 +66,13 @@
     if (keys.refreshEveryS === 0) return
     const timer = setInterval(() => {
       const isInUse = open.draft !== undefined || open.isRowEdited || document.querySelector('dialog[open]') !== null
-      if (!document.hidden && !isInUse && !open.head.isLoading) void open.refresh()
+      if (!document.hidden && !isInUse && !open.head.isLoading && !open.isReadingMembers) void open.refresh()
     }, 1000 * keys.refreshEveryS)
     return () => clearInterval(timer)
   })
 
   $effect(() => {
-    void [keys.reopenCount, values.lateEditCount]
+    void keys.reopenCount
     untrack(() => open.isRowEdited || void open.refresh())
   })
 

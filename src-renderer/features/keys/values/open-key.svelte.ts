@@ -14,15 +14,11 @@ import { type Draft, type EditResult, isUnchanged, type KeyAddress, type Values 
 /** What the list of keys has to know of an edit. */
 export type Done = Extract<Edit, { to: string }> | { readonly kind: Exclude<Edit['kind'], 'rename' | 'duplicate'> }
 
-/** The dialog or editor that has asked for an edit. */
-interface Asker {
-  readonly isOpen?: () => boolean
-  /** Runs before the key is read again, and only while the asker is open. */
-  readonly onDone?: (() => void) | undefined
+interface Listener {
+  onEdited(edit: Done, isGone: boolean): void
+  /** An edit has ended after its panel has closed. Another panel may show that key by then. */
+  onEndedLate(): void
 }
-
-/** @param isLate the user has gone on to something else meanwhile */
-type OnEdited = (edit: Done, isGone: boolean, isLate: boolean) => void
 
 /** The answer to the latest of several calls. */
 export class Latest<T> {
@@ -62,14 +58,15 @@ export class OpenKey {
   addingTo = $state<CollectionType>()
   /** The rows of its members are on the screen. */
   hasRows = false
+  isReadingMembers = false
   #isClosed = false
   readonly #values: Values
-  readonly #onEdited: OnEdited
+  readonly #listener: Listener
 
-  constructor(values: Values, address: KeyAddress, onEdited: OnEdited) {
+  constructor(values: Values, address: KeyAddress, listener: Listener) {
     this.#values = values
     this.address = address
-    this.#onEdited = onEdited
+    this.#listener = listener
   }
 
   get draft(): Draft | undefined {
@@ -136,29 +133,28 @@ export class OpenKey {
     })
   }
 
-  async edit(edit: Edit, asker: Asker = {}): Promise<EditResult> {
-    return this.#after(edit, await this.#values.edit(this.address, edit), asker)
+  /** @param onDone runs before the key is read again */
+  async edit(edit: Edit, onDone?: () => void): Promise<EditResult> {
+    return this.#after(edit, await this.#values.edit(this.address, edit), onDone)
   }
 
   /** The same for a draft, which replaces the value of that version. */
   save(draft: Draft, version: string, onDone: () => void): Promise<EditResult> {
     return this.#values.whileBusy(this.address, async () =>
-      this.#after({ kind: 'change' }, await this.#values.save(this.address, draft, version), {
-        onDone: () => {
-          if (this.draft === draft) this.draft = undefined
-          onDone()
-        },
+      this.#after({ kind: 'change' }, await this.#values.save(this.address, draft, version), () => {
+        if (this.draft === draft) this.draft = undefined
+        onDone()
       }),
     )
   }
 
-  async #after(edit: Done, result: EditResult, { isOpen, onDone }: Asker): Promise<EditResult> {
+  async #after(edit: Done, result: EditResult, onDone: (() => void) | undefined): Promise<EditResult> {
     if (result.outcome === 'refused') return result
-    if (result.outcome === 'done' && isOpen?.() !== false) onDone?.()
-    if (this.#isClosed) this.#values.lateEditCount++
+    if (result.outcome === 'done') onDone?.()
+    if (this.#isClosed) this.#listener.onEndedLate()
     if (result.outcome === 'done' && edit.kind === 'rename') this.#moveDraft({ ...this.address, key: edit.to })
     else await this.refresh()
-    if (result.outcome === 'done') this.#onEdited(edit, this.head.value?.type === 'none', isOpen?.() === false)
+    if (result.outcome === 'done') this.#listener.onEdited(edit, this.head.value?.type === 'none')
     return result
   }
 

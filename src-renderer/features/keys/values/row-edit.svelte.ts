@@ -67,6 +67,13 @@ export class RowEdit {
     this.problem = undefined
   }
 
+  /** Nothing is written, so the row has to show what the server has by now. */
+  discard(): void {
+    if (this.isBusy) return
+    this.end()
+    void this.#open.refresh()
+  }
+
   /** The rows leave the screen. What was typed waits for their return. */
   leave(): void {
     ;[this.#isShown, this.#open.hasRows] = [false, false]
@@ -76,17 +83,13 @@ export class RowEdit {
   async save(): Promise<void> {
     if (this.current === undefined || this.isBusy) return
     const { place, seen, text } = this.current
-    if (this.text === textOf(seen)) {
-      // Nothing is written, so the row has to show what the server has by now.
-      this.end()
-      return this.#open.refresh()
-    }
+    if (this.text === textOf(seen)) return this.discard()
     const edit: Edit =
       place.type === 'zset'
         ? { kind: 'score', name: place.name, seenScore: seen.score!, score: this.text.trim() }
         : { kind: 'change', place, version: seen.version, value: { ...(seen.editable as TypedValue), text: this.text } }
     const result = await this.#values.whileBusy(this.#open.address, () =>
-      this.#open.edit(edit, { onDone: () => this.text === text && this.end() }),
+      this.#open.edit(edit, () => this.text === text && this.end()),
     )
     const { rowConflict } = this.#values.around.language.messages.values
     this.problem = result.outcome === 'changed' ? rowConflict : this.#values.problemOf(result)

@@ -43,8 +43,6 @@ export type EditResult = { readonly outcome: EditOutcome } | { readonly outcome:
 export class Values {
   readonly around: FeatureContext
   readonly download: ValueDownload
-  /** Goes up when an edit ends after its panel has closed. Another panel may show that key by then. */
-  lateEditCount = $state(0)
   readonly #busy = new SvelteSet<string>()
   readonly #drafts = new SvelteMap<string, Draft>()
   readonly #rowDrafts = new SvelteMap<string, RowDraft>()
@@ -93,6 +91,12 @@ export class Values {
 
   async edit(address: KeyAddress, edit: Edit): Promise<EditResult> {
     return editResultOf(await this.around.bridge.call('values.edit', { ...address, edit }))
+  }
+
+  /** Runs an edit with a typed name as the list spells it, by which drafts and the open key are known too. */
+  async withName(typed: string, edit: (name: string) => Promise<EditResult>): Promise<EditResult> {
+    const name = await this.around.bridge.call('values.exactName', { typed })
+    return name.ok ? edit(name.value) : { outcome: 'refused', message: name.message }
   }
 
   /** Replaces the value of that version. */

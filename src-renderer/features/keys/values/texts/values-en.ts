@@ -50,7 +50,10 @@ export const valuesEn = {
     commandsCopied: (count: number) => (count === 1 ? 'Copied 1 command' : `Copied ${count} commands`),
     commandsLacking: 'They leave out the stream’s IDMP ids, and pending entries whose messages were deleted.',
     lateFailure: (key: string) => `Check your edit of ${key}`,
-    lateSuccess: 'It was already under way when you closed the dialog, and is done.',
+    waiting: 'Waiting for the server…',
+    shownAs: 'The list will show it as',
+    dropRefused:
+      'The dropped file was not loaded, since it would replace your changes. To do that, use Load from a file.',
     rowConflict:
       'It has changed on the server meanwhile, so nothing was written. Copy what you need, and discard your edit to see the new value.',
     rowLineBreaks: 'Nothing was pasted, since a row takes no line breaks. Open the member to edit several lines.',
