@@ -36,6 +36,10 @@ export class KeyResults {
   busyCount = $state(0)
   /** Where the list was when the user left it. */
   scrollTopPx = 0
+  /** Those that the user has opened. */
+  readonly #openFolders = new SvelteSet<string>()
+  /** Of an earlier scan. A folder can't be opened before its keys are found. */
+  #foldersToOpen: readonly string[] = []
   readonly #around: FeatureContext
   readonly #searchId: Promise<string | undefined>
   /** Gets undefined if no key has that name. */
@@ -101,6 +105,7 @@ export class KeyResults {
     const hasJustEnded = view.state === 'ended' && this.view?.state !== 'ended'
     if (view.scannedAtMs !== this.view?.scannedAtMs) void this.#unselectUnlisted()
     this.view = view
+    if (view.state !== 'scanning' && this.#foldersToOpen.length > 0) void this.#reopenFolders()
     if (!hasJustEnded) return
     // With a type, an expiry or a slot, it takes a scan to look for a name.
     const isName = view.progress === undefined || /^[^*?[]+$/.test(this.filter.pattern)
@@ -162,6 +167,7 @@ export class KeyResults {
   }
 
   arrange(separator: string | undefined): Promise<void> {
+    if (separator === undefined) this.#openFolders.clear()
     return this.#change((searchId) => this.#around.bridge.call('keys.arrange', { searchId, separator }))
   }
 
@@ -185,7 +191,19 @@ export class KeyResults {
     for (const name of names) this.selected.add(name)
   }
 
+  keepFoldersOf(earlier: KeyResults): void {
+    this.#foldersToOpen = [...earlier.#foldersToOpen, ...earlier.#openFolders]
+  }
+
+  async #reopenFolders(): Promise<void> {
+    const folders = this.#foldersToOpen
+    this.#foldersToOpen = []
+    for (const folder of folders) await this.fold(folder, true)
+  }
+
   fold(folder: string, isOpen: boolean): Promise<void> {
+    if (isOpen) this.#openFolders.add(folder)
+    else for (const each of this.#openFolders) if (isInside(each, folder)) this.#openFolders.delete(each)
     return this.#change((searchId) => this.#around.bridge.call('keys.fold', { searchId, folder, isOpen }))
   }
 
@@ -207,6 +225,12 @@ export class KeyResults {
     this.failure = result.ok ? undefined : result
     return result.ok ? result.value : undefined
   }
+}
+
+/** Or the same. Either name may be in quotes. */
+function isInside(folder: string, outer: string): boolean {
+  const unquoted = (name: string): string => name.replace(/^"(.*)"$/, '$1')
+  return unquoted(folder).startsWith(unquoted(outer))
 }
 
 /** Without a prototype, since a key may be called `constructor`. */

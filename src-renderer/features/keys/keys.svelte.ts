@@ -137,7 +137,9 @@ export class Keys {
 
   /** The list and the open key. */
   refresh(): void {
+    const earlier = this.results
     this.scanAgain()
+    if (earlier !== undefined) this.results?.keepFoldersOf(earlier)
     this.reopenCount++
   }
 

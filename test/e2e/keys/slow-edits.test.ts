@@ -273,6 +273,25 @@ describe.skipIf(isMissing(CHROMIUM, 'slow edits'))('while other things go on', {
     await click('value-discard')
   })
 
+  it('Refresh keeps the folders open that were', async () => {
+    const folder = (label: string) => page.getByTestId('folder-row').filter({ hasText: label })
+    const names = ['north', 'south'].flatMap((side) =>
+      Array.from({ length: 20 }, (_, at) => `{t}ree:${side}:deep:${at}`),
+    )
+    await client.mset(...names.flatMap((name) => [name, '']))
+    await search('{t}ree:*')
+    await shows('keys-count', '40 keys')
+    for (const label of ['{t}ree', 'north', 'deep', 'north', 'south']) {
+      const wasOpen = await folder(label).getAttribute('aria-expanded')
+      await folder(label).click()
+      await expect.poll(() => folder(label).getAttribute('aria-expanded'), WAIT).not.toBe(wasOpen)
+    }
+    await client.set('{t}ree:south:new', '')
+    await click('keys-refresh')
+    await shows('key-row', 'new')
+    expect(await folder('north').getAttribute('aria-expanded')).toBe('false')
+  })
+
   it('the keyboard stays at the last key, and passes a name that is too long to open', async () => {
     const names = Array.from({ length: 400 }, (_, at) => `{row}${at}`)
     await client.mset(...[...names, `{row}398${'x'.repeat(16_001)}`].flatMap((name) => [name, '']))

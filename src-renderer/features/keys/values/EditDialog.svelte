@@ -75,7 +75,7 @@
     <WritesTo {key} />
     {#if problem}<p class="problem wrap-anywhere" role="alert" data-testid="value-dialog-problem">{problem}</p>{/if}
     <footer class="button-row">
-      <span class="flex-fill value-faint" role="status">{isBusy ? i18n.messages.values.waiting : ''}</span>
+      <span class="waiting flex-fill value-faint" role="status">{isBusy ? i18n.messages.values.waiting : ''}</span>
       <button type="button" class="button" disabled={isHeld} onclick={dismiss}>{i18n.messages.app.cancel}</button>
       <button
         type="submit"
@@ -89,3 +89,9 @@
     </footer>
   </form>
 </Dialog>
+
+<style>
+  .waiting {
+    align-self: center;
+  }
+</style>

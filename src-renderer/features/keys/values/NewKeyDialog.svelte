@@ -40,6 +40,7 @@
 </script>
 
 <EditDialog
+  {...name !== '' && { key: name }}
   title={words.newKey}
   lead={connection.readOnly ? i18n.messages.errors.READ_ONLY : words.newKeyLead}
   action={words.create}
