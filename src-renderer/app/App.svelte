@@ -58,7 +58,7 @@
 
   /** Electron would not ask, but refuse to close. */
   function askBeforeLeaving(event: BeforeUnloadEvent) {
-    if (app.info?.shell === 'web' && app.evidence.hasPastedText) event.preventDefault()
+    if (app.info?.shell === 'web' && (app.evidence.hasPastedText || app.values.hasChangedDrafts)) event.preventDefault()
   }
 
   // Only a change of the view counts: a connection may be selected for a moment before its own view is back.

@@ -6,6 +6,7 @@ import { startSandbox } from '../features/sandbox/sandbox-actions.ts'
 /** Does what the desktop around the page asks for: its menu, links and files that were opened with the app. */
 export function runRequest(request: AppRequest, app: App): void {
   const { layout, connections } = app
+  if (['start-sandbox', 'home', 'tour'].includes(request.kind) && layout.isViewAsking()) return
   switch (request.kind) {
     case 'start-sandbox':
       return void startSandbox(app)

@@ -157,6 +157,12 @@ export class Layout {
     if ([undefined, 'palette', ...SHEETS].includes(this.dialog)) this.dialog = sheet
   }
 
+  /** The same for the palette. Its commands change the view, so a view's dialog keeps it from opening too. */
+  togglePalette(): void {
+    if (this.dialog === 'palette') this.dialog = undefined
+    else if ([undefined, ...SHEETS].includes(this.dialog as Sheet) && !this.isViewAsking()) this.dialog = 'palette'
+  }
+
   /** Asks before something that can't be undone, or that the user may not expect. */
   confirm(confirmation: Confirmation): void {
     this.confirmation = confirmation
@@ -178,12 +184,12 @@ export class Layout {
     this.dialog = 'exchange'
   }
 
-  /** Closes the dialog, and forgets what it was opened with. */
-  /** A view's own dialog would go with the view, and with it what was typed. */
+  /** A view's own dialog would go with the view, and with it what was typed. One of the window may lie over it. */
   isViewAsking(): boolean {
-    return this.dialog === undefined && document.querySelector('dialog:modal') !== null
+    return document.querySelectorAll('dialog:modal').length > (this.dialog === undefined ? 0 : 1)
   }
 
+  /** Closes the dialog, and forgets what it was opened with. */
   closeDialog(): void {
     this.dialog = undefined
     this.toImport = []

@@ -12,6 +12,8 @@ import { EDITED } from './limits.ts'
 
 /** What a text field would change, or what is rewritten on the way to the page because it can't be seen. Persian and emoji need the two joiners. */
 const FRAGILE = /(?![\t\n]|\u200c|\u200d)[\p{Cc}\p{Cf}\u2028\u2029\u2065\u{e0000}-\u{e007f}]/u
+/** redis-cli drops the backslash of an escape that it doesn't know, so that `\0` would be stored as a digit. */
+const ESCAPE = /\\(?:x[0-9a-fA-F]{2}|[nrtba"'\\]|([^]))/gu
 const BOM = '\ufeff'
 
 export function fitsTextField(text: string): boolean {
@@ -62,5 +64,7 @@ function bytesFromQuoted(text: string): Bytes {
   const line = asciiTrim(bytesFromText(text))
   const words = line.startsWith('"') && !line.includes('\0') ? splitInlineArguments(line) : undefined
   if (words?.length !== 1) throw new AppError(valueMessages.badExactBytes)
+  for (const [, unknown] of text.matchAll(ESCAPE))
+    if (unknown !== undefined) throw new AppError(valueMessages.unknownEscape(`\\${unknown}`))
   return words[0]!
 }

@@ -14,6 +14,8 @@ export const valueMessages = defineMessages('value', {
   tooDeep: (levels: number) => `it is nested deeper than ${levels} levels`,
   phpReferences: 'references and enums of PHP can’t be read',
   notJson: (problem: string) => `This is not JSON: ${problem}`,
+  unknownEscape: (escape: string) =>
+    `${escape} is no escape of redis-cli. Write a byte with two hex digits, as \\x00, and a backslash as \\\\.`,
   badExactBytes: 'Exact bytes stand between two double quotes. Write a quote inside them as \\".',
   writtenTooOften:
     'The key is written so often that no edit gets through. A user who may run scripts (EVAL) can edit it.',

@@ -47,7 +47,7 @@ export const WINDOW_SHORTCUTS: readonly Shortcut[] = [
     name: ({ top }) => top.palette,
     // In a terminal, Ctrl+K still means "cut to the end of the line".
     isPressed: (event) => isCommand(event, 'k') && (isMac || event.shiftKey || !isInTerminal(event)),
-    run: ({ layout }) => (layout.dialog = layout.dialog === 'palette' ? undefined : 'palette'),
+    run: ({ layout }) => layout.togglePalette(),
   },
   {
     keys: HOME_KEYS,

@@ -14,6 +14,7 @@ export function allowFiles(event: DragEvent): void {
 export async function takeFiles(event: DragEvent, app: App): Promise<void> {
   if (!hasFiles(event)) return
   event.preventDefault()
+  if (app.layout.isViewAsking()) return
   if (app.layout.dialog === undefined && (app.layout.view === 'evidence' || isEvidenceDrop(event.dataTransfer!))) {
     app.layout.view = 'evidence'
     return app.evidence.drop(event.dataTransfer!)

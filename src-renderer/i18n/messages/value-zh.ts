@@ -14,6 +14,7 @@ export const valueZh: Translations['value'] = {
   tooDeep: (levels) => `嵌套超过 ${levels} 层`,
   phpReferences: '无法读取 PHP 的引用和枚举',
   notJson: (problem) => `这不是 JSON：${problem}`,
+  unknownEscape: (escape) => `${escape} 不是 redis-cli 的转义。字节请用两位十六进制数表示，如 \\x00；反斜杠写作 \\\\。`,
   badExactBytes: '精确字节要写在一对双引号里。其中的引号写作 \\"。',
   writtenTooOften: '这个键写入太频繁，编辑无法完成。有权运行脚本（EVAL）的用户可以编辑它。',
   cannotCopy: (reason) => `RESTORE 被拒绝，也无法逐个元素复制这个键：${reason}`,

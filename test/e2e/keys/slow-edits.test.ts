@@ -121,7 +121,8 @@ describe.skipIf(isMissing(CHROMIUM, 'slow edits'))('while other things go on', {
     await holdCall('values.edit')
     await click('value-dialog-submit')
     await shows('value-dialog', 'Waiting for the server')
-    for (const key of ['Escape', 'Escape', 'Escape', 'Control+1']) await page.keyboard.press(key)
+    for (const key of ['Escape', 'Escape', 'Escape', 'Control+1', 'Control+k']) await page.keyboard.press(key)
+    expect(await page.locator('dialog').count()).toBe(1)
     await page.goBack()
     await page.mouse.click(5, 5)
     await inDialog('value').press('Z')
@@ -171,6 +172,8 @@ describe.skipIf(isMissing(CHROMIUM, 'slow edits'))('while other things go on', {
     await beginDraft('dropped', 'old')
     await drop('first')
     await shows('value-draft', /^first$/)
+    const asksToLeave = () => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))
+    expect(await asksToLeave()).toBe(true)
     await drop('second')
     await shows('value-edit-problem', 'was not loaded')
     expect([await page.getByTestId('value-draft').innerText(), await page.locator('dialog').count()]).toEqual([
@@ -178,6 +181,7 @@ describe.skipIf(isMissing(CHROMIUM, 'slow edits'))('while other things go on', {
       0,
     ])
     await click('value-discard')
+    expect(await asksToLeave()).toBe(false)
   })
 
   it('the expiry dialog tells the time that is left now', async () => {
@@ -218,6 +222,8 @@ describe.skipIf(isMissing(CHROMIUM, 'slow edits'))('while other things go on', {
 
   it('an addition to a key that has gone keeps its text', async () => {
     await click('members-add')
+    await inDialog('field').fill('"frank"')
+    await shows('value-name-preview', / frank$/)
     await inDialog('field').fill('frank')
     await client.del('flags')
     await click('value-dialog-submit')

@@ -3,6 +3,7 @@
   import Icon from '../../../ui/Icon.svelte'
   import type { MemberForm } from './member-form.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import NamePreview from './NamePreview.svelte'
 
   // eslint-disable-next-line prefer-const -- a prop that is bound needs `let`, and all props stand in one declaration
   let { type, form = $bindable() }: { type: NewMember['type']; form: MemberForm } = $props()
@@ -53,6 +54,7 @@
         <Icon name="minus" size={14} />
       </button>
     </div>
+    <NamePreview typed={field.name} />
   {/each}
   <div>
     <button
@@ -74,7 +76,7 @@
         autocomplete="off"
         spellcheck="false"
       />
-    </label>{/if}
+    </label><NamePreview typed={form.fields[0]!.name} />{/if}
   <label class="field">
     <span>{type === 'set' || type === 'zset' ? words.member : words.value}</span><textarea
       class="input mono"

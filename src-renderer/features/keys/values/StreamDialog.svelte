@@ -19,6 +19,7 @@
   import TypedName from '../../../ui/TypedName.svelte'
   import EditDialog from './EditDialog.svelte'
   import { timeOfEntry } from './member-form.ts'
+  import NamePreview from './NamePreview.svelte'
   import { Latest, type OpenKey } from './open-key.svelte.ts'
   import { getValues } from './values.svelte.ts'
 
@@ -107,6 +108,7 @@
         spellcheck="false"
       />
     </label>
+    <NamePreview typed={name} />
   {/if}
   {#if action.kind === 'createGroup' || action.kind === 'moveGroup'}
     <label class="field">

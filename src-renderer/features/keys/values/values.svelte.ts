@@ -84,6 +84,10 @@ export class Values {
     return this.#drafts.has(nameOf(address)) || this.#rowDrafts.has(nameOf(address))
   }
 
+  get hasChangedDrafts(): boolean {
+    return this.#rowDrafts.size > 0 || [...this.#drafts.values()].some((draft) => !isUnchanged(draft))
+  }
+
   dropDrafts(address: KeyAddress): void {
     this.setDraft(address, undefined)
     this.setRowDraft(address, undefined)
