@@ -7,10 +7,10 @@ const MAX_COMMAND_CHARS = 200
 const MAX_SUMMARY_CHARS = 80
 
 /** A command as it may be shown and stored: escaped, at most 200 characters, passwords hidden. */
-export function commandText(args: readonly Bytes[]): string {
+export function commandText(args: readonly Bytes[], textOf = argumentText): string {
   let text = ''
   for (const arg of withHiddenSecrets(args) ?? args) {
-    text += (text === '' ? '' : ' ') + argumentText(arg)
+    text += (text === '' ? '' : ' ') + textOf(arg)
     if (text.length > MAX_COMMAND_CHARS) return `${text.slice(0, MAX_COMMAND_CHARS - 1)}…`
   }
   return text

@@ -70,7 +70,7 @@ const EMPTY_FORMS = {
 } as const
 
 /** The form for people: with types, quoted strings, and numbered, indented elements (cliFormatReplyTTY). Ends with a newline. */
-export function formatStandard(reply: RespValue, prefix = ''): Bytes {
+export function formatStandard(reply: RespValue, prefix = '', quote = quoted): Bytes {
   switch (reply.type) {
     case 'simple':
       return `${reply.text}\n`
@@ -83,7 +83,7 @@ export function formatStandard(reply: RespValue, prefix = ''): Bytes {
     case 'bignum':
       return `(big number) ${reply.text}\n`
     case 'bulk':
-      return `${quoted(reply.bytes)}\n`
+      return `${quote(reply.bytes)}\n`
     case 'verbatim':
       return `${reply.bytes}\n`
     case 'nil':
@@ -91,33 +91,40 @@ export function formatStandard(reply: RespValue, prefix = ''): Bytes {
     case 'boolean':
       return `(${reply.value})\n`
     case 'map':
-      return reply.entries.length === 0 ? EMPTY_FORMS.map : standardMap(reply.entries, prefix)
+      return reply.entries.length === 0 ? EMPTY_FORMS.map : standardMap(reply.entries, prefix, quote)
     case 'array':
     case 'set':
     case 'push':
       return reply.items.length === 0
         ? EMPTY_FORMS[reply.type]
-        : standardItems(reply.items, prefix, reply.type === 'set' ? '~' : ')')
+        : standardItems(reply.items, prefix, reply.type === 'set' ? '~' : ')', quote)
   }
 }
 
 /** The first element is on the same row as its parent's number, so only the others get the prefix. */
-function standardItems(items: readonly RespValue[], prefix: string, mark: ')' | '~'): Bytes {
+function standardItems(items: readonly RespValue[], prefix: string, mark: ')' | '~', quote: typeof quoted): Bytes {
   const digits = String(items.length).length
   const inner = prefix + ' '.repeat(digits + 2)
   return items
-    .map((item, index) => `${index === 0 ? '' : prefix}${number(index, digits)}${mark} ${formatStandard(item, inner)}`)
+    .map(
+      (item, index) =>
+        `${index === 0 ? '' : prefix}${number(index, digits)}${mark} ${formatStandard(item, inner, quote)}`,
+    )
     .join('')
 }
 
-function standardMap(entries: readonly (readonly [RespValue, RespValue])[], prefix: string): Bytes {
+function standardMap(
+  entries: readonly (readonly [RespValue, RespValue])[],
+  prefix: string,
+  quote: typeof quoted,
+): Bytes {
   const digits = String(entries.length).length
   const inner = prefix + ' '.repeat(digits + 2)
   return entries
     .map(([key, value], index) => {
-      const keyText = formatStandard(key, inner).slice(0, -1)
+      const keyText = formatStandard(key, inner, quote).slice(0, -1)
       const gap = takesSeveralRows(value) ? `\n${inner}` : ''
-      return `${index === 0 ? '' : prefix}${number(index, digits)}# ${keyText} => ${gap}${formatStandard(value, inner)}`
+      return `${index === 0 ? '' : prefix}${number(index, digits)}# ${keyText} => ${gap}${formatStandard(value, inner, quote)}`
     })
     .join('')
 }

@@ -1,5 +1,4 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { commandText } from '../../client/commands/command-text.ts'
 import { slotOfKeys } from '../../client/redirect.ts'
 import { asciiLower, asciiTrim } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
@@ -10,6 +9,7 @@ import { commandsMessages } from '../messages/commands.ts'
 import type { Command } from '../values/key-line.ts'
 import type { LineProblem } from './command-data.ts'
 import type { CommandRouter, ReadCommand } from './command-router.ts'
+import { readableCommand } from './readable.ts'
 
 const MAX_PROBLEMS = 100
 const LINES_A_TURN = 2000
@@ -79,7 +79,7 @@ export class CommandPlan {
     this.commandCount++
     this.changesOtherDatabases ||= mayReachOtherDatabases(name, args)
     if (mayWrite === true) {
-      if (this.writeCount++ < MAX_SHOWN_WRITES) this.firstWrites.push(commandText(args))
+      if (this.writeCount++ < MAX_SHOWN_WRITES) this.firstWrites.push(readableCommand(args))
       this.#written.add(this.router.routeOf(command).node)
     }
     const transaction = this.#transaction

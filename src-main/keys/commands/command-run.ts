@@ -1,4 +1,3 @@
-import { commandText } from '../../client/commands/command-text.ts'
 import { failureOfError } from '../../client/connect-failure.ts'
 import { ConnectionPool } from '../../client/connection-pool.ts'
 import { localError } from '../../client/local-error.ts'
@@ -20,6 +19,8 @@ import { topologyMessages } from '../../topology/messages.ts'
 import { commandsMessages } from '../messages/commands.ts'
 import type { CommandResult, RunReport } from './command-data.ts'
 import type { CommandPlan, PlanStep } from './command-plan.ts'
+import { readableCommand, readableReply } from './readable.ts'
+import { cutBytes } from '../sizes/cut-bytes.ts'
 
 const STEPS_AT_ONCE = 500
 /** Of those that went well, and as many of the others. */
@@ -171,17 +172,14 @@ export class CommandRun {
     }
     if (fate !== 'answered' || (errorCount > 0 && !this.#goesOn)) this.#isEnding = true
     if (this.#resultCounts[outcome === 'ok' ? 'ok' : 'other']++ >= MAX_RESULTS) return
-    const command = isTransaction ? `MULTI … ${commandText(commands[0]!)} … EXEC` : commandText(commands[0]!)
-    const printed = formatReply(
-      reply,
-      STANDARD_FORMAT,
-      !isTransaction && !isError(reply) && repliesWithText(commands[0]!),
-    )
+    const command = isTransaction ? `MULTI … ${readableCommand(commands[0]!)} … EXEC` : readableCommand(commands[0]!)
+    const isText = !isTransaction && !isError(reply) && repliesWithText(commands[0]!)
+    const printed = isText ? formatReply(reply, STANDARD_FORMAT, true) : readableReply(reply)
     this.#results.push({ line, command, node, outcome, reply: this.#cut(asciiTrimEnd(printed)) })
   }
 
   #cut(printed: string): string {
-    const kept = printed.slice(0, Math.max(REPLY_BYTES.least, Math.min(REPLY_BYTES.most, this.#leftBytes)))
+    const kept = cutBytes(printed, Math.max(REPLY_BYTES.least, Math.min(REPLY_BYTES.most, this.#leftBytes)))
     this.#leftBytes -= kept.length
     return `${textFromBytes(kept)}${kept.length < printed.length ? '…' : ''}`
   }

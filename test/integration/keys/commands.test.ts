@@ -106,6 +106,15 @@ for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2',
         expect(plans[1].firstWrites).toEqual([expect.stringMatching(/^MIGRATE 127.0.0.1 1 a (?!.*secret)/)])
       })
 
+      it('shows letters of any script as letters, and escapes what can’t be seen', async () => {
+        const lines = ['RPUSH 用户:1 "李 四" "\\xff" a\u202eb', 'LRANGE 用户:1 0 -1'].join('\n')
+        expect((await check(lines)).firstWrites).toEqual([String.raw`RPUSH 用户:1 "李 四" "\xff" "a\xe2\x80\xaeb"`])
+        expect((await run(lines)).results[1]).toMatchObject({
+          command: 'LRANGE 用户:1 0 -1',
+          reply: ['1) "李 四"', String.raw`2) "\xff"`, String.raw`3) "a\xe2\x80\xaeb"`].join('\n'),
+        })
+      })
+
       it('runs a script once that returns a redirect of its own after a write', async () => {
         const script = `redis.call('incr', KEYS[1]) return redis.error_reply('MOVED 1 ${cluster.address(2)}')`
         expect([(await run(`EVAL "${script}" 1 a`)).counts.error, await client.get('a')]).toEqual([1, '1'])

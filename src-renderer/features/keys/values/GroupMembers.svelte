@@ -57,7 +57,7 @@
       <tbody>
         {#each consumers as { name, pendingCount, idleMs }, at (at)}
           <tr data-testid="consumer-row">
-            <td class="mono"><bdi>{name}</bdi></td><td class="number">{formatCount(pendingCount)}</td><td
+            <td class="mono" title={name}><bdi>{name}</bdi></td><td class="number">{formatCount(pendingCount)}</td><td
               class="number"
             >
               {formatTimeLeft(idleMs)}

@@ -51,7 +51,7 @@
       <tbody>
         {#each groups as { name, consumerCount, pendingCount, lastDeliveredId, lag }, at (at)}
           <tr data-testid="group-row">
-            <td class="mono">
+            <td class="mono" title={name}>
               <button type="button" class="opener" aria-pressed={name === shown} onclick={() => (chosen = name)}>
                 <bdi>{name}</bdi>
               </button>
