@@ -1,4 +1,4 @@
-import '../../tools/support/loopback-names.ts'
+import { restoreNames } from '../../tools/support/loopback-names.ts'
 import { mkdtempSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Cluster } from 'ioredis'
@@ -22,6 +22,8 @@ const KEYS = Array.from({ length: KEY_COUNT }, (_, index) => `key:${index}`).sor
 const keyspace = { db: 0 }
 const filter = { pattern: 'key:*' }
 const NAMES = preloading(new URL('../../tools/support/loopback-names.ts', import.meta.url))
+// Registered first, so it runs after the other hooks.
+afterAll(restoreNames)
 
 const EXPECTED: Record<
   Exclude<ServiceName, 'unnamed'>,

@@ -29,7 +29,7 @@ describe.each(variants(KINDS, 'redis-8'))('an interrupted import: %s', (kind) =>
       ;[standalone] = (await startNodes(kind, 1, ['--save', ''])) as [TestNode]
       await standalone.call('config', 'set', 'requirepass', SECRET)
       await standalone.call('auth', SECRET)
-    }, 60_000)
+    })
     afterAll(async () => {
       await cluster.stop()
       await standalone.stop()
@@ -86,7 +86,7 @@ describe.each(variants(KINDS, 'redis-8'))('an interrupted import: %s', (kind) =>
       expect(await cluster.keyTotal()).toBe(KEYS + 1)
       expect(await standalone.text('dbsize')).toBe('0')
       expect(written(dataHome)).not.toContain(SECRET)
-    }, 60_000)
+    })
 
     it('is rolled back: every key is at the source again, as clients left it', async () => {
       const { operation } = await interrupted()
@@ -104,7 +104,7 @@ describe.each(variants(KINDS, 'redis-8'))('an interrupted import: %s', (kind) =>
       expect(Number(await standalone.text('pttl', 'lasting'))).toBeGreaterThan(800_000)
       expect(await cluster.keyTotal()).toBe(1)
       client.disconnect()
-    }, 60_000)
+    })
 
     it('does not take the place of keys the source has again', async () => {
       const { operation } = await interrupted()
@@ -119,7 +119,7 @@ describe.each(variants(KINDS, 'redis-8'))('an interrupted import: %s', (kind) =>
       await standalone.call('del', moved[0]!)
       expect((await trib('rollback', operation, '--from-pass', SECRET)).code).toBe(0)
       expect(await cluster.keyTotal()).toBe(0)
-    }, 60_000)
+    })
 
     it('with --copy leaves alone what clients changed, and says what a rollback leaves', async () => {
       const { operation } = await interrupted('--copy', '--replace')
@@ -139,7 +139,7 @@ describe.each(variants(KINDS, 'redis-8'))('an interrupted import: %s', (kind) =>
       expect(back.stdout).toContain('Clients may have changed the copies in the cluster, so they stay')
       expect(back.stdout).not.toMatch(/Undone|rolled back/)
       expect(await cluster.keyTotal()).toBe(here)
-    }, 60_000)
+    })
 
     it('fails where a user may not see the keys', async () => {
       await standalone.call('acl', 'setuser', 'some', 'on', '>x', '+@all', '-scan', '~*')
@@ -156,7 +156,7 @@ describe.each(variants(KINDS, 'redis-8'))('an interrupted import: %s', (kind) =>
       expect(refused.code).toBe(1)
       expect(refused.stderr).toContain('replied to SCAN: NOPERM')
       expect(await cluster.keyTotal()).toBe(0)
-    }, 60_000)
+    })
   })
 })
 
