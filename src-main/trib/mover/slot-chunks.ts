@@ -17,12 +17,15 @@ const MIN_KEYS = 1000
 
 /**
  * Chooses how many slots change their state together. Every slot that is handed over is broadcast to all nodes, which costs more the more
- * nodes there are. So the size adapts to what it costs here.
+ * nodes there are. So the size adapts to what it costs here. The time of the smallest chunk doesn't count as cost: it is spent on round
+ * trips, and on a slow link or a busy machine chunks would shrink until they were nothing but waiting.
  */
 export class ChunkSize {
   /** What the nodes' memory allows. */
   mostSlots = Infinity
   private slots = FIRST_SLOTS
+  /** What a chunk takes however small it is. It is measured once a chunk has taken too long. */
+  private fixedMs: number | undefined
 
   get current(): number {
     return Math.min(this.slots, this.mostSlots)
@@ -30,8 +33,16 @@ export class ChunkSize {
 
   /** @param tookMs how long it took to open and hand over this many slots */
   learn(slotCount: number, tookMs: number): void {
-    const fitting = Math.floor((slotCount * TARGET_MS) / Math.max(tookMs, 1))
-    this.slots = Math.max(MIN_SLOTS, Math.min(fitting, this.slots * 2, MAX_SLOTS))
+    if (slotCount <= MIN_SLOTS) {
+      this.fixedMs = tookMs
+      this.slots = Math.max(this.slots, MIN_SLOTS * 2)
+    } else if (this.fixedMs === undefined && tookMs > TARGET_MS) {
+      this.slots = MIN_SLOTS
+    } else {
+      this.fixedMs &&= Math.min(this.fixedMs, tookMs)
+      const fitting = Math.floor((slotCount * TARGET_MS) / Math.max(tookMs - (this.fixedMs ?? 0), 1))
+      this.slots = Math.max(MIN_SLOTS, Math.min(fitting, this.slots * 2, MAX_SLOTS))
+    }
   }
 }
 

@@ -74,9 +74,24 @@ describe('chunks of slots', () => {
     for (let i = 0; i < 10; i++) size.learn(size.current, size.current * 0.1)
     expect(size.current).toBe(512)
     for (let i = 0; i < 10; i++) size.learn(size.current, size.current * 12)
-    expect(size.current).toBe(20)
+    expect(size.current * 12 - 8 * 12).toBeLessThanOrEqual(250)
+    expect(size.current).toBeGreaterThanOrEqual(20)
     size.learn(20, 60_000)
     expect(size.current).toBe(8)
+  })
+
+  it.each([240, 400, 3000])('grow when each takes %i ms for round trips, whatever its size', (fixedMs) => {
+    const size = new ChunkSize()
+    for (let i = 0; i < 20; i++) size.learn(size.current, fixedMs + size.current * 0.3)
+    expect(size.current).toBe(512)
+  })
+
+  it('do not take one slow small chunk for the time of the round trips', () => {
+    const size = new ChunkSize()
+    size.learn(8, 5000)
+    size.learn(64, 10)
+    size.learn(128, 1010)
+    expect(size.current).toBe(32)
   })
 
   it('say how many keys each slot has', () => {

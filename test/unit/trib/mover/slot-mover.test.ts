@@ -166,7 +166,7 @@ describe('slots that change together', () => {
         .filter(({ copies }) => copies === undefined)
         .map((one) => one.slots.length)
         .slice(0, 3),
-    ).toEqual([64, 64, 16])
+    ).toEqual([64, 64, 8])
   })
 })
 
