@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { builtSlotscope, start } from '../support/program.ts'
+import type { TestNode } from '../support/redis-nodes.ts'
 
 export interface Job {
   readonly name: string
@@ -33,4 +34,10 @@ export async function measure({ command: [program, ...args], expected }: Job): P
 export function peakMbOf(pid: number): number | undefined {
   const peakKb = /^VmHWM:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1]
   return peakKb === undefined ? undefined : Math.round(Number(peakKb) / 1024)
+}
+
+/** What a server has used since its start, by its own count. */
+export async function processorSeconds(node: TestNode): Promise<number> {
+  const times = (await node.text('info', 'cpu')).matchAll(/^used_cpu_(?:sys|user):([\d.]+)/gm)
+  return [...times].reduce((sum, [, seconds]) => sum + Number(seconds), 0)
 }

@@ -4,6 +4,7 @@ import { type Finished, run } from '../support/program.ts'
 import type { TestNode } from '../support/redis-nodes.ts'
 import { cliProgram, KIND_NAMES, type RealKind } from '../support/server-kinds.ts'
 import { until } from '../support/until.ts'
+import { processorSeconds } from './measured-job.ts'
 import { median } from './redis-benchmark.ts'
 import { keepTable } from './results.ts'
 
@@ -139,11 +140,6 @@ async function measure(tool: Tool, kind: RealKind, shape: Shape): Promise<Measur
   } finally {
     await cluster.stop()
   }
-}
-
-async function processorSeconds(node: TestNode): Promise<number> {
-  const times = (await node.text('info', 'cpu')).matchAll(/^used_cpu_(?:sys|user):([\d.]+)/gm)
-  return [...times].reduce((sum, [, seconds]) => sum + Number(seconds), 0)
 }
 
 function fill(

@@ -7,7 +7,7 @@ import { start } from '../support/program.ts'
 import { smallKeys, writeRouted } from '../support/routed-writer.ts'
 import { REFERENCE_KIND } from '../support/server-kinds.ts'
 import { until } from '../support/until.ts'
-import { type Measured, measure, peakMbOf, slotscope } from './measured-job.ts'
+import { type Measured, measure, peakMbOf, processorSeconds, slotscope } from './measured-job.ts'
 import { keepTable } from './results.ts'
 
 const FEW_KEYS = 1_000_000
@@ -15,6 +15,24 @@ const FACTOR = 10
 const MAX_SLOWDOWN = 12
 const SHARDS = { primaries: 3, extra: ['--cluster-node-timeout', '60000', '--repl-diskless-sync-delay', '0'] }
 const EXPORT_LIMIT_MS = 1_800_000
+/** A scan takes only a second, so one run says little. */
+const SCAN_RUNS = 5
+const HEAD = [
+  'job',
+  '1 million keys, s',
+  '10 million, s',
+  'times as long',
+  "the servers' processor time, times",
+  '1 million, most MB',
+  '10 million, most MB',
+]
+
+interface WithServers extends Measured {
+  /** The processor time of all servers. */
+  readonly serverSeconds: number
+}
+
+type Job = readonly [name: string, run: () => Promise<Measured>, runCount?: number]
 
 /** Whether time and memory grow faster than the number of keys. An argument gives another smaller number, and keeps no table. */
 export async function scale([only]: readonly string[]): Promise<void> {
@@ -25,24 +43,27 @@ export async function scale([only]: readonly string[]): Promise<void> {
     name,
     ...[few, many].map((all) => all.get(name)!.seconds.toFixed(1)),
     slowdownOf(name).toFixed(1),
+    (many.get(name)!.serverSeconds / few.get(name)!.serverSeconds).toFixed(1),
     ...[few, many].map((all) => String(all.get(name)!.peakMb)),
   ])
   if (only === undefined)
-    keepTable('scale', 'three primaries of Redis 8.0 with small keys of three types; whole processes, one run each', [
-      ['job', '1 million keys, s', '10 million, s', 'times as long', '1 million, most MB', '10 million, most MB'],
-      ...rows,
-    ])
+    keepTable(
+      'scale',
+      `three primaries of Redis 8.0 with small keys of three types; whole processes, one run each, but for the scan the median of ${SCAN_RUNS}`,
+      [HEAD, ...rows],
+    )
   if ([...few.keys()].some((name) => slowdownOf(name) > MAX_SLOWDOWN)) process.exitCode = 1
 }
 
-async function measureAll(keyCount: number): Promise<Map<string, Measured>> {
+async function measureAll(keyCount: number): Promise<Map<string, WithServers>> {
   const folder = mkdtempSync(join(tmpdir(), 'slotscope-bench-'))
   const cluster = await TribCluster.start(REFERENCE_KIND, SHARDS)
-  const all = new Map<string, Measured>()
+  const all = new Map<string, WithServers>()
   try {
     await writeRouted(cluster.nodes[0]!, smallKeys(keyCount, Date.now() + 86_400_000))
-    for (const [name, run] of jobsOf(cluster, keyCount, folder)) {
-      all.set(name, await run())
+    for (const job of jobsOf(cluster, keyCount, folder)) {
+      const [name] = job
+      all.set(name, await medianRun(cluster, job))
       process.stderr.write(`${keyCount} keys, ${name}: ${JSON.stringify(all.get(name))}\n`)
     }
     if ((await cluster.keyTotal()) !== keyCount) throw new Error('keys are missing after the reshard')
@@ -53,17 +74,29 @@ async function measureAll(keyCount: number): Promise<Map<string, Measured>> {
   }
 }
 
-function jobsOf(cluster: TribCluster, keyCount: number, folder: string): [string, () => Promise<Measured>][] {
+async function medianRun({ nodes }: TribCluster, [, run, runCount = 1]: Job): Promise<WithServers> {
+  const usedSeconds = async (): Promise<number> =>
+    (await Promise.all(nodes.map(processorSeconds))).reduce((sum, one) => sum + one)
+  const runs: WithServers[] = []
+  while (runs.length < runCount) {
+    const before = await usedSeconds()
+    runs.push({ ...(await run()), serverSeconds: (await usedSeconds()) - before })
+  }
+  return runs.sort((a, b) => a.seconds - b.seconds)[Math.floor(runCount / 2)]!
+}
+
+function jobsOf(cluster: TribCluster, keyCount: number, folder: string): Job[] {
   const [address, { port }, backup] = [cluster.address(0), cluster.nodes[0]!, join(folder, 'backup')]
-  const job = (name: string, command: string[], expected: string): [string, () => Promise<Measured>] => [
+  const job = (name: string, command: string[], expected: string, runCount = 1): Job => [
     name,
     () => measure({ name, command, expected }),
+    runCount,
   ]
   // The shell becomes the command, whose memory is then the one that is measured.
   const counted = ['bash', '-c', 'exec "$@" > >(wc -l)', 'bash']
   const half = ['--from', 'all', '--to', cluster.ids[0]!, '--slots', '8192', '--journal-dir', cluster.journalFolder]
   return [
-    job('`cli --scan`', [...counted, ...slotscope('cli', '-p', String(port), '--scan')], `${keyCount}\n`),
+    job('`cli --scan`', [...counted, ...slotscope('cli', '-p', String(port), '--scan')], `${keyCount}\n`, SCAN_RUNS),
     ['export as JSON Lines, with its check', () => measureExport(port, keyCount, folder)],
     job('`trib backup`', slotscope('trib', 'backup', address, backup), 'OK'),
     job('`compare` with that backup', slotscope('compare', address, backup, '--speed', 'fast'), 'Equal.'),
