@@ -24,7 +24,7 @@ export class ChunkSize {
   /** What the nodes' memory allows. */
   mostSlots = Infinity
   private slots = FIRST_SLOTS
-  /** What a chunk takes however small it is. It is measured once a chunk has taken too long. */
+  /** What a chunk takes however small it is. It is measured when a chunk has taken too long, and again after a far too long one. */
   private fixedMs: number | undefined
 
   get current(): number {
@@ -35,8 +35,8 @@ export class ChunkSize {
   learn(slotCount: number, tookMs: number): void {
     if (slotCount <= MIN_SLOTS) {
       this.fixedMs = tookMs
-      this.slots = Math.max(this.slots, MIN_SLOTS * 2)
-    } else if (this.fixedMs === undefined && tookMs > TARGET_MS) {
+      this.slots = MIN_SLOTS * 2
+    } else if (tookMs > (this.fixedMs === undefined ? TARGET_MS : this.fixedMs + 2 * TARGET_MS)) {
       this.slots = MIN_SLOTS
     } else {
       this.fixedMs &&= Math.min(this.fixedMs, tookMs)

@@ -89,9 +89,17 @@ describe('chunks of slots', () => {
   it('do not take one slow small chunk for the time of the round trips', () => {
     const size = new ChunkSize()
     size.learn(8, 5000)
-    size.learn(64, 10)
-    size.learn(128, 1010)
-    expect(size.current).toBe(32)
+    for (let i = 0; i < 20; i++) {
+      expect(size.current * 12).toBeLessThan(500)
+      size.learn(size.current, size.current * 12)
+    }
+  })
+
+  it('measure the round trips again when a chunk takes far longer than they explain', () => {
+    const size = new ChunkSize()
+    size.learn(8, 10)
+    size.learn(512, 600)
+    expect(size.current).toBe(8)
   })
 
   it('say how many keys each slot has', () => {
