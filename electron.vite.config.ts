@@ -47,7 +47,7 @@ function awsLicences(): Plugin {
   }
 }
 
-/** What the Kubernetes client's KubeConfig imports for its generated API classes alone. They are not used, and undici needs Node 22. */
+/** What the Kubernetes client's KubeConfig imports for its generated API classes alone. They are large, and not used. */
 const UNUSED_BY_KUBE_CONFIG: Readonly<Record<string, readonly string[]>> = {
   undici: ['Agent', 'ProxyAgent'],
   './gen/index.js': ['createConfiguration', 'ServerConfiguration'],
@@ -132,7 +132,7 @@ function testingEntry(): Plugin {
         build: {
           ssr: at('src-main/testing/testing.ts'),
           outDir: at('out/testing'),
-          target: 'node20',
+          target: 'node26',
           rolldownOptions: { output },
         },
       })
@@ -154,15 +154,8 @@ export default defineConfig({
       license: LICENCES,
       // Tells which chunks the desktop app needs (packaging/running-files.ts).
       manifest: 'chunks.json',
-      target: 'node20',
+      target: 'node26',
       rolldownOptions: {
-        transform: {
-          inject: {
-            'Promise.withResolvers': [at('src-main/node-20.ts'), 'withResolvers'],
-            'Map.groupBy': [at('src-main/node-20.ts'), 'mapGroupBy'],
-            'Object.groupBy': [at('src-main/node-20.ts'), 'objectGroupBy'],
-          },
-        },
         input: {
           main: at('src-main/main.ts'),
           cli: at('src-main/cli/main.ts'),

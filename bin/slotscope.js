@@ -5,34 +5,29 @@ import { existsSync, realpathSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
-const MIN_NODE = [20, 19]
+const MIN_NODE = 26
 const script = realpathSync(fileURLToPath(import.meta.url))
 const built = join(dirname(dirname(script)), 'out', 'main')
 
-function fits(version) {
-  const [major, minor] = version.split('.').map(Number)
-  return major > MIN_NODE[0] || (major === MIN_NODE[0] && minor >= MIN_NODE[1])
-}
-
-/** Node 22 and later can keep compiled code. Its usual place is in /tmp, where another user could have prepared it. */
+/** Node can keep compiled code. Its usual place is in /tmp, where another user could have prepared it. */
 function keepCompiledCode() {
   const { XDG_CACHE_HOME, LOCALAPPDATA, HOME } = process.env
   const folder =
     XDG_CACHE_HOME || LOCALAPPDATA || (HOME && join(HOME, process.platform === 'darwin' ? 'Library/Caches' : '.cache'))
   if (folder && existsSync(dirname(folder)))
-    process.getBuiltinModule?.('node:module').enableCompileCache?.(join(folder, 'slotscope'))
+    process.getBuiltinModule('node:module').enableCompileCache(join(folder, 'slotscope'))
 }
 
 async function start() {
   if (!existsSync(join(built, 'cli.js'))) {
     process.stderr.write('slotscope: not built yet: run `npm run build` first\n')
     process.exitCode = 1
-  } else if (fits(process.versions.node)) {
+  } else if (parseInt(process.versions.node) >= MIN_NODE) {
     keepCompiledCode()
     await import(pathToFileURL(join(built, 'cli.js')).href)
   } else {
     const { runWithNewerNode } = await import(pathToFileURL(join(built, 'newer-node.js')).href)
-    await runWithNewerNode(script, MIN_NODE.join('.'))
+    await runWithNewerNode(script, String(MIN_NODE))
   }
 }
 

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8'
 
 /**
- * Stops V8's young generation from growing any further. It is 8 MB after a node has started, and Node 24 would let it grow to 128
+ * Stops V8's young generation from growing any further. It is 8 MB after a node has started, and V8 would let it grow to 128
  * MB. A node makes many short-lived objects; spreading them over 128 MB takes memory from the keys and pushes them out of the
  * processor's cache. `--max-semi-space-size` works only at the start of a process, and `slotscope` starts without flags. The growth
  * factor is read at each growth, so it can still be set now.

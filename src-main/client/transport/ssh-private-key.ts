@@ -1,4 +1,4 @@
-import { createPrivateKey, type JsonWebKey, type KeyObject } from 'node:crypto'
+import { createPrivateKey, type KeyObject, type webcrypto } from 'node:crypto'
 import { AppError } from '../../shared/error.ts'
 import { clientMessages } from '../messages.ts'
 
@@ -25,7 +25,7 @@ function keyOf(privateKey: string | Buffer, passphrase: string | undefined): Key
 }
 
 /** An Ed25519 key as `ssh-keygen` writes it without a passphrase (PROTOCOL.key of OpenSSH). These keys have no older PEM format. */
-function openSshPem({ x = '', d = '' }: JsonWebKey): string {
+function openSshPem({ x = '', d = '' }: webcrypto.JsonWebKey): string {
   const [publicPart, seed] = [Buffer.from(x, 'base64url'), Buffer.from(d, 'base64url')]
   const publicKey = Buffer.concat([field('ssh-ed25519'), field(publicPart)])
   const check = Buffer.alloc(8) // Two equal numbers, by which a reader can tell whether the passphrase was right.

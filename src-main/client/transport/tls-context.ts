@@ -25,9 +25,7 @@ export function tlsContext(settings: TlsSettings): SecureContext {
 let found: string[] | undefined
 
 /** The CAs of Node and of the system. A company's own CA is only in the system's list, where redis-cli finds it too. */
-function authoritiesOfSystem(): string[] | undefined {
-  // Node before 22.15 can't list them, and uses its own.
-  if (!Object.hasOwn(tls, 'getCACertificates')) return undefined
+function authoritiesOfSystem(): string[] {
   return (found ??= [...new Set([...tls.getCACertificates('default'), ...tls.getCACertificates('system')])])
 }
 

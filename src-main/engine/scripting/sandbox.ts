@@ -89,7 +89,7 @@ export class Sandbox {
     this.pausedMs = this.deadlineMs
     this.unbrokenLimitMs = limitMs === undefined ? UNBROKEN_LIMIT_MS : 0
     this.mustFinish = mustFinish
-    this.mayPause = mayPause && this.lua.canSuspend
+    this.mayPause = mayPause
   }
 
   /** Ends the running script at its next step, with `why` as its error. Lua code can't catch this. */

@@ -3,6 +3,7 @@ import type { SendBusReport } from '../../engine/bus-batches.ts'
 import type { FoundingMember } from '../../engine/cluster/admin/command.ts'
 import type { SendRedirects } from '../../engine/redirect-batches.ts'
 import type { WorkerReport, WorkerRequest } from '../../engine/worker-messages.ts'
+import { errorText } from '../../shared/error.ts'
 import type { Message } from '../../shared/message.ts'
 import type { StandingFaults } from '../faults/fault-data.ts'
 import { sandboxMessages } from '../messages.ts'
@@ -41,7 +42,7 @@ export class NodeThread {
       resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
     })
     this.#worker.on('message', (report: WorkerReport) => this.#onReport(report))
-    this.#worker.on('error', (failure) => this.#fail(failure.message))
+    this.#worker.on('error', (failure) => this.#fail(errorText(failure)))
     this.#worker.on('exit', (code) => this.#fail(sandboxMessages.threadEnded(code)))
   }
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { lacksNamespaces } from '../../tools/support/network-namespace.ts'
-import { environmentWith, nodeFolder } from '../../tools/support/other-nodes.ts'
+import { environmentWith } from '../../tools/support/other-nodes.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { byTier } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
@@ -34,7 +34,7 @@ interface Turn {
 
 let folder: string
 let project: string
-const environments = new Map<number, Record<string, string>>()
+let environment: Record<string, string>
 
 const ip = (...args: string[]): string => execFileSync('ip', args, { encoding: 'utf8' })
 const lines = (text: string): string[] => text.split('\n').filter((line) => line !== '')
@@ -44,14 +44,13 @@ const filesOf = (runner: string): string[] => FILES_OF_A_SUITE.map((file) => `${
 
 /** Starts Node in the project, in a process group of its own as a shell does. */
 function startNode(
-  major: 20 | 24,
   args: readonly string[],
   env: Record<string, string> = {},
 ): { pid: number; ended: Promise<{ code: number | null; output: string }> } {
   const places = { HOME: join(folder, 'home'), SLOTSCOPE_HOME: join(folder, 'home'), TMPDIR: join(folder, 'tmp') }
   const child = spawn('ip', ['netns', 'exec', NETWORK, 'node', ...args], {
     cwd: project,
-    env: { ...environments.get(major), ...places, NO_COLOR: '1', ...env },
+    env: { ...environment, ...places, NO_COLOR: '1', ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: true,
   })
@@ -99,12 +98,12 @@ describe.skipIf(process.platform !== 'linux' || lacksNamespaces(WHAT) || isMissi
         mkdirSync(dirname(join(project, name)), { recursive: true })
         writeFileSync(join(project, name), text)
       }
-      environments.set(20, environmentWith(nodeFolder(20)!)).set(24, environmentWith(dirname(process.execPath)))
+      environment = environmentWith(dirname(process.execPath))
       const packages = [packInto(folder), JEST, ...['vitest', 'ioredis', '@types/node'].map(ourVersionOf)]
       execFileSync(
         'npm',
         ['install', '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error', ...packages],
-        { cwd: project, env: environments.get(24) },
+        { cwd: project, env: environment },
       )
       ip('netns', 'add', NETWORK)
       ip('-n', NETWORK, 'link', 'set', 'lo', 'up')
@@ -124,7 +123,7 @@ describe.skipIf(process.platform !== 'linux' || lacksNamespaces(WHAT) || isMissi
 
     it(`${SANDBOXES_IN_A_ROW} sandboxes in a row leave no port, file, timer or process`, async () => {
       const { ports, afterTwo, afterLast } = JSON.parse(
-        await runNode(20, ['in-a-row.mjs', String(SANDBOXES_IN_A_ROW)]),
+        await runNode(['in-a-row.mjs', String(SANDBOXES_IN_A_ROW)]),
       ) as {
         ports: number[]
       } & Record<'afterTwo' | 'afterLast', object>
@@ -143,10 +142,10 @@ describe.skipIf(process.platform !== 'linux' || lacksNamespaces(WHAT) || isMissi
     it('four suites in parallel each share one cluster between their files, and leave nothing', async () => {
       const before = readdirSync(project)
       const outputs = await Promise.all([
-        runNode(24, [...VITEST, '--dir=vitest', '--maxWorkers=3', '--pool=forks'], { SUITE: 'vitest in processes' }),
-        runNode(24, [...VITEST, '--dir=vitest', '--maxWorkers=3', '--pool=threads'], { SUITE: 'vitest in threads' }),
-        runNode(20, ['node_modules/jest/bin/jest.js', '--roots=jest', '--maxWorkers=3'], { SUITE: 'jest' }),
-        runNode(20, ['--test', '--test-concurrency=3', ...filesOf('node')], { SUITE: 'node:test' }),
+        runNode([...VITEST, '--dir=vitest', '--maxWorkers=3', '--pool=forks'], { SUITE: 'vitest in processes' }),
+        runNode([...VITEST, '--dir=vitest', '--maxWorkers=3', '--pool=threads'], { SUITE: 'vitest in threads' }),
+        runNode(['node_modules/jest/bin/jest.js', '--roots=jest', '--maxWorkers=3'], { SUITE: 'jest' }),
+        runNode(['--test', '--test-concurrency=3', ...filesOf('node')], { SUITE: 'node:test' }),
       ])
       for (const output of outputs) expect(output).toMatch(/12 passed|pass 12/)
 
@@ -178,17 +177,14 @@ describe.skipIf(process.platform !== 'linux' || lacksNamespaces(WHAT) || isMissi
         ['node_modules/jest/bin/jest.js', '--roots=jest', '--globalTeardown=./teardown.cjs', '--detectOpenHandles'],
       ],
     ])('with a global teardown, everything is gone when %s ends', async (_runner, args) => {
-      expect(await runNode(24, args)).not.toMatch(/open handle/)
+      expect(await runNode(args)).not.toMatch(/open handle/)
       expect(leftBehind()).toEqual(NOTHING)
     })
 
-    it.each([20, 24] as const)(
-      'a file runs alone with Node %i, and subtests keep the keys of their test',
-      async (major) => {
-        expect(await runNode(major, ['--test-reporter=tap', 'subtests.mjs'])).toMatch(/pass 6\n.*fail 0/)
-        await expectNothingLeft()
-      },
-    )
+    it('a file runs alone, and subtests keep the keys of their test', async () => {
+      expect(await runNode(['--test-reporter=tap', 'subtests.mjs'])).toMatch(/pass 6\n.*fail 0/)
+      await expectNothingLeft()
+    })
 
     const ENDLESS = {
       vitest: [...VITEST, '--dir=endless-vitest'],
@@ -203,7 +199,7 @@ describe.skipIf(process.platform !== 'linux' || lacksNamespaces(WHAT) || isMissi
     )(
       '$signal to $runner in the middle of a test leaves nothing of $engine nodes',
       async ({ args, signal, engine }) => {
-        const { pid, ended } = startNode(24, args, { ENGINE: engine })
+        const { pid, ended } = startNode(args, { ENGINE: engine })
         await until('the test runs', () => existsSync(join(project, 'waiting')), 100_000)
         for (const found of Object.values(leftBehind())) expect(found).not.toEqual([])
         process.kill(-pid, signal)
@@ -225,7 +221,7 @@ describe.skipIf(process.platform !== 'linux' || lacksNamespaces(WHAT) || isMissi
         'node',
       ]
       const files = readdirSync(join(project, 'typed')).map((name) => `typed/${name}`)
-      expect(await runNode(24, [join(ROOT, 'node_modules/typescript-native/bin/tsc'), ...options, ...files])).toBe('')
+      expect(await runNode([join(ROOT, 'node_modules/typescript-native/bin/tsc'), ...options, ...files])).toBe('')
     })
   },
 )

@@ -1,7 +1,7 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { freePortRow } from '../../tools/support/free-ports.ts'
 import { environmentWith, nodeFolder } from '../../tools/support/other-nodes.ts'
@@ -12,9 +12,9 @@ import { packInto, ROOT } from './installed/tarball.ts'
 
 /*
  * What somebody gets who installs Slotscope into an empty folder. From a git URL npm installs everything that a build needs and builds, which
- * takes a minute of work. installed-suites.test.ts has the tarball with the oldest and the newest Node.
+ * takes a minute of work.
  */
-const NODES = [20, 22, 24]
+const OLD_NODES = [20, 22, 24]
 /** What `npx slotscope` starts, without the half second that npx takes. */
 const BIN = './node_modules/.bin/slotscope'
 
@@ -41,14 +41,9 @@ function lacksGit(): boolean {
   return true
 }
 
-const cases = [
-  ...variants(NODES, 22).map((major) => ({ from: 'its tarball', major })),
-  ...variants(NODES, 20).map((major) => ({ from: 'a git URL', major })),
-]
-
-for (const { from, major } of cases)
+for (const from of ['its tarball', 'a git URL'])
   describe.skipIf(process.platform !== 'linux' || (from === 'a git URL' && lacksGit()))(
-    `Slotscope installed from ${from}, with Node ${major}`,
+    `Slotscope installed from ${from}`,
     () => {
       let folder: string
       let env: Record<string, string>
@@ -81,7 +76,7 @@ for (const { from, major } of cases)
       beforeAll(() => {
         folder = mkdtempSync(join(tmpdir(), 'slotscope-installed-'))
         env = {
-          ...environmentWith(nodeFolder(major)!),
+          ...environmentWith(dirname(process.execPath)),
           npm_config_prefer_offline: 'true',
           SLOTSCOPE_HOME: join(folder, 'home'),
         }
@@ -94,9 +89,7 @@ for (const { from, major } of cases)
           (sum, name) => sum + statSync(join(folder, 'node_modules', name)).size,
           0,
         )
-        process.stdout.write(
-          `Installed from ${from} with Node ${major} in ${seconds} s: ${(size / 1e6).toFixed(1)} MB\n`,
-        )
+        process.stdout.write(`Installed from ${from} in ${seconds} s: ${(size / 1e6).toFixed(1)} MB\n`)
       }, 1_200_000)
       afterAll(() => {
         for (const child of running) process.kill(-child.pid!, 'SIGKILL')
@@ -123,7 +116,7 @@ for (const { from, major } of cases)
         running.add(child)
         await new Promise((resolve) => child.stdout.once('data', resolve))
         const seconds = processorSeconds(child.pid!)
-        process.stdout.write(`The page is ready after ${seconds} processor seconds with Node ${major}\n`)
+        process.stdout.write(`The page is ready after ${seconds} processor seconds\n`)
         // It takes 0.3 to 0.45; npx takes 0.5 of its own.
         expect(seconds).toBeLessThan(0.9)
         await end(child)
@@ -168,12 +161,21 @@ for (const { from, major } of cases)
           join(folder, 'program.cjs'),
           "console.log(process.version, typeof require('slotscope').startSandbox)",
         )
-        expect(run('node', '--no-warnings', 'program.cjs')).toMatch(new RegExp(`^v${major}\\..* function\n$`))
+        expect(run('node', '--no-warnings', 'program.cjs')).toBe(`${process.version} function\n`)
       })
+
+      it.runIf(from === 'its tarball').each(variants(OLD_NODES, 20))(
+        'fetches its Node when Node %i starts it',
+        (major) => {
+          const version = run(join(nodeFolder(major)!, 'node'), BIN, '--version')
+          expect(version).toContain('(Node 26.')
+        },
+        600_000,
+      )
     },
   )
 
-it('the package names the Nodes that it works with', () => {
+it('the package names the Node that it needs', () => {
   const { engines } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { engines: { node: string } }
-  expect(readFileSync(builtSlotscope(), 'utf8')).toContain(`MIN_NODE = [${engines.node.slice(2).replace('.', ', ')}]`)
+  expect(readFileSync(builtSlotscope(), 'utf8')).toContain(`MIN_NODE = ${engines.node.slice(2)}\n`)
 })

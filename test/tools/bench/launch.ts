@@ -2,11 +2,11 @@ import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { Browser } from 'playwright-core'
 import { launchChromium } from '../support/browser.ts'
-import { environmentWith, nodeFolder } from '../support/other-nodes.ts'
+import { environmentWith } from '../support/other-nodes.ts'
 import { median } from './redis-benchmark.ts'
 import { keepTable } from './results.ts'
 
@@ -18,19 +18,11 @@ export async function launch(): Promise<void> {
   const browser = await launchChromium()
   try {
     install(folder)
-    const rows: string[][] = []
-    for (const major of [20, 22, 24]) {
-      const starts: [number, number][] = []
-      for (let run = 0; run < STARTS; run++) starts.push(await timeStart(browser, folder, major))
-      rows.push([
-        String(major),
-        median(starts.map(([toldMs]) => toldMs)).toFixed(0),
-        median(starts.map(([, usableMs]) => usableMs)).toFixed(0),
-      ])
-    }
+    const starts: [number, number][] = []
+    for (let run = 0; run < STARTS; run++) starts.push(await timeStart(browser, folder))
     keepTable('launch', `\`npx slotscope\`, installed, with a Chromium that runs already; medians of ${STARTS}`, [
-      ['Node', 'ms to the address', 'ms to the button Start a cluster'],
-      ...rows,
+      ['ms to the address', 'ms to the button Start a cluster'],
+      [0, 1].map((at) => median(starts.map((times) => times[at]!)).toFixed(0)),
     ])
   } finally {
     await browser.close()
@@ -44,14 +36,14 @@ function install(folder: string): void {
   writeFileSync(join(folder, 'package.json'), '{}')
   execFileSync('npm', ['install', '--no-audit', '--no-fund', tarball], {
     cwd: folder,
-    env: environmentWith(nodeFolder(24)!),
+    env: environmentWith(dirname(process.execPath)),
     stdio: 'ignore',
   })
 }
 
-async function timeStart(browser: Browser, folder: string, major: number): Promise<[toldMs: number, usableMs: number]> {
+async function timeStart(browser: Browser, folder: string): Promise<[toldMs: number, usableMs: number]> {
   const env = {
-    ...environmentWith(nodeFolder(major)!),
+    ...environmentWith(dirname(process.execPath)),
     SLOTSCOPE_HOME: join(folder, 'home'),
     DISPLAY: '',
     WAYLAND_DISPLAY: '',

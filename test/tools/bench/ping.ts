@@ -1,6 +1,4 @@
 import { spawnSync } from 'node:child_process'
-import { join } from 'node:path'
-import { nodeFolder } from '../support/other-nodes.ts'
 import { builtSlotscope } from '../support/program.ts'
 import { startNodes } from '../support/redis-nodes.ts'
 import { median } from './redis-benchmark.ts'
@@ -13,31 +11,24 @@ export async function ping(): Promise<void> {
   const [server] = await startNodes('redis-server', 1, ['--save', ''])
   const command = [builtSlotscope(), 'cli', '-p', String(server!.port), 'ping']
   try {
-    const rows = [20, 22, 24].map((major) => {
-      const node = join(nodeFolder(major)!, 'node')
-      const pairs = Array.from(
-        { length: PAIRS },
-        () => [timedMs(node, ['-e', ''], ''), timedMs(node, command, 'PONG\n')] as const,
-      )
-      const columns = [
-        pairs.map(([bare]) => bare),
-        pairs.map(([, ours]) => ours),
-        pairs.map(([bare, ours]) => ours - bare),
-      ]
-      return [String(major), ...columns.map((times) => median(times).toFixed(0))]
-    })
+    const pairs = Array.from({ length: PAIRS }, () => [timedMs(['-e', ''], ''), timedMs(command, 'PONG\n')] as const)
+    const columns = [
+      pairs.map(([bare]) => bare),
+      pairs.map(([, ours]) => ours),
+      pairs.map(([bare, ours]) => ours - bare),
+    ]
     keepTable('ping', `whole processes against redis-server, medians of ${PAIRS} pairs`, [
-      ['Node', 'with nothing to do, ms', '`slotscope cli ping`, ms', 'difference, ms'],
-      ...rows,
+      ['Node with nothing to do, ms', '`slotscope cli ping`, ms', 'difference, ms'],
+      columns.map((times) => median(times).toFixed(0)),
     ])
   } finally {
     await server!.stop()
   }
 }
 
-function timedMs(node: string, args: readonly string[], expected: string): number {
+function timedMs(args: readonly string[], expected: string): number {
   const startedAtMs = performance.now()
-  const { stdout, stderr } = spawnSync(node, args, { encoding: 'utf8' })
+  const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
   if (stdout !== expected) throw new Error(`${args.join(' ')} printed ${stdout}${stderr}`)
   return performance.now() - startedAtMs
 }

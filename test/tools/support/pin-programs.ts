@@ -36,4 +36,4 @@ function pin(name: string, dependencies: Record<string, string>, kind: 'dependen
 
 const { version } = JSON.parse(readFileSync('node_modules/electron/package.json', 'utf8')) as { version: string }
 pin('electron', { electron: version }, 'dependencies')
-pin('node', Object.fromEntries(NODES.map((name) => [name, '24'])), 'optionalDependencies')
+pin('node', Object.fromEntries(NODES.map((name) => [name, '26'])), 'optionalDependencies')

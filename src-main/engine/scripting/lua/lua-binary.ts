@@ -1,7 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { fileURLToPath } from 'node:url'
-import { keepWasmCode } from './keep-code.ts'
 
 const FILE_NAME = 'liblua5.1.wasm'
 
@@ -12,13 +11,8 @@ let compiled: WebAssembly.Module | undefined
  * from source, it comes from the package.
  */
 export function luaModule(): WebAssembly.Module {
-  compiled ??= compileLua()
+  compiled ??= new WebAssembly.Module(readFileSync(luaBinaryPath()))
   return compiled
-}
-
-function compileLua(): WebAssembly.Module {
-  keepWasmCode()
-  return new WebAssembly.Module(readFileSync(luaBinaryPath()))
 }
 
 function luaBinaryPath(): string {

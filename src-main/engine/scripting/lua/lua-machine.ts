@@ -98,11 +98,6 @@ export class LuaMachine {
     this.api.lua_sethook(this.main, this.addToTable(this.switching.hook), COUNT_HOOK, stepsBetween)
   }
 
-  /** Whether this V8 can suspend a stack. If not, scripts never pause. */
-  get canSuspend(): boolean {
-    return this.switching?.canSuspend === true
-  }
-
   /** lua_pcall on the main stack, for one result. If it returns before the call has ended, `state` is 'suspended'. */
   call(argumentCount: number, handlerAt: number): SuspendableCall {
     this.thrown = undefined

@@ -1,37 +1,13 @@
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
 import type { LuaExports } from './lua-exports.ts'
 import { code, exported, functionType, I32, imported, KIND, SECTION, wasmModule } from './wasm-module.ts'
 
 /*
  * Lets a long-running script pause: its whole stack is suspended, the thread serves others, and then the script continues (WebAssembly
- * JavaScript Promise Integration). V8 13.6, as in Node.js 24, needs a flag for it, which only takes effect in contexts created afterwards.
- * Electron's V8 has it without a flag.
+ * JavaScript Promise Integration). TypeScript doesn't declare it yet.
  */
 interface Integration {
   readonly Suspending: new (run: () => Promise<void>) => WebAssembly.ImportValue
   promising(run: (...args: number[]) => void): (...args: number[]) => Promise<unknown>
-}
-
-/** The first V8 that knows the flag. Node 20 has 11.3, Node 22 has 12.4. */
-const MIN_V8 = 12
-
-let known: { readonly integration: Integration | undefined } | undefined
-
-/** undefined if this V8 can't suspend stacks. Scripts then run without pauses. */
-function integrationOf(): Integration | undefined {
-  known ??= { integration: findIntegration() }
-  return known.integration
-}
-
-function findIntegration(): Integration | undefined {
-  const own = WebAssembly as unknown as Partial<Integration>
-  if (own.Suspending !== undefined && own.promising !== undefined) return own as Integration
-  // Older ones complain about a flag they don't know on standard error.
-  if (parseInt(process.versions.v8) < MIN_V8) return undefined
-  setFlagsFromString('--experimental-wasm-jspi')
-  const { Suspending, promising } = runInNewContext('WebAssembly') as Partial<Integration>
-  return Suspending !== undefined && promising !== undefined ? { Suspending, promising } : undefined
 }
 
 const OP = { if: 0x04, try: 0x06, end: 0x0b, call: 0x10, catchAll: 0x19, getLocal: 0x20, noResult: 0x40 } as const
@@ -113,12 +89,11 @@ export interface SuspendableCall {
 export interface StackSwitching {
   /** The hook function, ready to be put into a table of functions. */
   readonly hook: WebAssembly.ExportValue
-  readonly canSuspend: boolean
   call(thread: number, argumentCount: number, resultCount: number, handlerAt: number): SuspendableCall
 }
 
 export function makeStackSwitching(api: LuaExports, pauses: Pauses): StackSwitching {
-  const integration = integrationOf()
+  const integration = WebAssembly as unknown as Integration
   let state: CallState = 'broken'
   const wait = (): Promise<void> => {
     state = 'suspended'
@@ -126,8 +101,8 @@ export function makeStackSwitching(api: LuaExports, pauses: Pauses): StackSwitch
       state = 'broken'
     })
   }
-  const isDue = (): number => (pauses.isDue() && integration !== undefined ? 1 : 0)
-  const waiting = integration === undefined ? (): void => undefined : new integration.Suspending(wait)
+  const isDue = (): number => (pauses.isDue() ? 1 : 0)
+  const waiting = new integration.Suspending(wait)
   const { hook } = new WebAssembly.Instance(HOOK, { h: { check: isDue, wait: waiting } }).exports
   const given = {
     pcall: api.lua_pcall,
@@ -139,27 +114,16 @@ export function makeStackSwitching(api: LuaExports, pauses: Pauses): StackSwitch
     },
   }
   const gate = new WebAssembly.Instance(CALL, { h: given }).exports.call as (...args: number[]) => void
-  const call = integration?.promising(gate)
+  const call = integration.promising(gate)
   return {
     hook,
-    canSuspend: call !== undefined,
     call(...args) {
       state = 'broken'
-      if (call === undefined) return { state: ended(() => gate(...args)), ended: Promise.resolve(state) }
       const promise = call(...args).then(
         () => state,
         () => 'broken' as const,
       )
       return { state, ended: promise }
     },
-  }
-
-  function ended(run: () => void): CallState {
-    try {
-      run()
-    } catch (error) {
-      if (!(error instanceof WebAssembly.RuntimeError)) throw error
-    }
-    return state
   }
 }

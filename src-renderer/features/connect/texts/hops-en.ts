@@ -34,6 +34,6 @@ export const hopsEn = {
     },
     savedReadOnly: 'The saved connection is read-only, so this command can change nothing.',
     variables: (names: string) => `A shell cannot read the keychain. Set ${names} first.`,
-    needsNode: 'Needs Node.js 20.19 or newer.',
+    needsNode: 'Needs Node.js 26 or newer.',
   },
 }

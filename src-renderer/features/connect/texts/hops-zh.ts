@@ -31,6 +31,6 @@ export const hopsZh: typeof hopsEn = {
     },
     savedReadOnly: '已保存的连接是只读的，因此这条命令无法做任何更改。',
     variables: (names) => `shell 无法读取钥匙串，请先设置 ${names}。`,
-    needsNode: '需要 Node.js 20.19 或更新版本。',
+    needsNode: '需要 Node.js 26 或更新版本。',
   },
 }

@@ -29,7 +29,7 @@ registerHooks({
 })
 
 process.argv = [process.execPath, appFolder, ...args]
-Object.assign(process.versions, { electron: '45.0.0' })
+Object.assign(process.versions, { electron: '46.0.0' })
 Object.assign(process, { type: 'browser', resourcesPath: appFolder })
 if (process.env['STAND_IN_PLATFORM'] !== undefined)
   Object.defineProperty(process, 'platform', { value: process.env['STAND_IN_PLATFORM'] })

@@ -60,16 +60,14 @@ function listenerLines({ config }: CommandContext['node']): readonly string[] {
 /** CPU time of the whole process, which may run other nodes, too. */
 export function cpuLines(): readonly string[] {
   const { user, system } = process.cpuUsage()
-  // Node 20 and 22 lack it. A redis-server that can't tell leaves these lines out, too.
-  const thread = (process as Partial<NodeJS.Process>).threadCpuUsage?.()
+  const thread = process.threadCpuUsage()
   const seconds = (microseconds: number): string => (microseconds / 1e6).toFixed(6)
   return [
     `used_cpu_sys:${seconds(system)}`,
     `used_cpu_user:${seconds(user)}`,
     'used_cpu_sys_children:0.000000',
     'used_cpu_user_children:0.000000',
-    ...(thread === undefined
-      ? []
-      : [`used_cpu_sys_main_thread:${seconds(thread.system)}`, `used_cpu_user_main_thread:${seconds(thread.user)}`]),
+    `used_cpu_sys_main_thread:${seconds(thread.system)}`,
+    `used_cpu_user_main_thread:${seconds(thread.user)}`,
   ]
 }
