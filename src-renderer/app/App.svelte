@@ -155,7 +155,7 @@
 {:else if layout.dialog === 'palette'}
   <CommandPalette onclose={() => (layout.dialog = undefined)} />
 {:else if layout.dialog === 'confirm' && layout.confirmation !== undefined}
-  {@const { title, lead, action, isHarmless, connection, run } = layout.confirmation}
+  {const { title, lead, action, isHarmless, connection, run } = $derived(layout.confirmation)}
   <ConfirmDialog
     {title}
     {lead}

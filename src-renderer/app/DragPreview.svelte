@@ -17,7 +17,7 @@
 
 {#if drag.load}
   <div
-    class:ready={over !== undefined}
+    class={{ ready: over !== undefined }}
     style:transform="translate({drag.at.x}px, {drag.at.y}px){isAtTheEdge ? ' translateX(calc(-100% - 28px))' : ''}"
     data-testid="carried"
     role="status"

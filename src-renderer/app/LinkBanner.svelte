@@ -7,7 +7,7 @@
 </script>
 
 {#if app.link === 'offline' || app.link === 'refused'}
-  <div role="alert" class:refused={app.link === 'refused'} data-testid="link-banner">
+  <div role="alert" class={{ refused: app.link === 'refused' }} data-testid="link-banner">
     <Icon name="alert" />
     <strong>{app.link === 'offline' ? text.offline : text.refused}</strong>
     <span>{app.link === 'offline' ? text.offlineHint : text.refusedHint}</span>

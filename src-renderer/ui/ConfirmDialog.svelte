@@ -43,8 +43,7 @@
       <button type="button" class="button" onclick={onclose}>{i18n.messages.app.cancel}</button>
       <button
         type="submit"
-        class="button primary"
-        class:danger={grave}
+        class={['button primary', { danger: grave }]}
         data-testid="{testId}-confirm"
         disabled={connection !== undefined && !isNamed}
       >

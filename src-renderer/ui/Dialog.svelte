@@ -47,8 +47,7 @@
 
 <!-- Keyboard users close the dialog with Escape, so clicking beside it needs no keyboard equivalent. -->
 <dialog
-  class:wide={wide === true}
-  class:all={wide === 'all'}
+  class={{ wide: wide === true, all: wide === 'all' }}
   {@attach openModal}
   aria-labelledby={headingId}
   data-testid={testId}

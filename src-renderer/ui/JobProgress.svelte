@@ -14,9 +14,9 @@
 </script>
 
 {#if share === undefined}
-  <progress aria-label={label} class:grows style:width></progress>
+  <progress aria-label={label} class={{ grows }} style:width></progress>
 {:else}
-  <progress aria-label={label} class:grows style:width value={share}></progress>
+  <progress aria-label={label} class={{ grows }} style:width value={share}></progress>
 {/if}
 
 <style>

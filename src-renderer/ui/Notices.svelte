@@ -9,7 +9,7 @@
 
 <ul aria-live="polite">
   {#each notices.shown as notice (notice.id)}
-    <li class:ok={notice.tone === 'ok'}>
+    <li class={{ ok: notice.tone === 'ok' }}>
       <Icon name={notice.tone === 'ok' ? 'done' : 'alert'} />
       <div>
         <strong>{notice.tone === 'bad' ? i18n.messages.errors[notice.code] : notice.title}</strong>

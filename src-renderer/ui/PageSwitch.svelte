@@ -18,7 +18,7 @@
 </script>
 
 <div class="full-column">
-  <nav aria-label={label} class:with-start={start !== undefined}>
+  <nav aria-label={label} class={{ 'with-start': start !== undefined }}>
     {@render start?.()}
     <div class="segmented">
       {#each pages as page (page)}

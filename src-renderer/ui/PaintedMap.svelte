@@ -40,8 +40,7 @@
 <!-- A picture on a canvas, steered by pointer, wheel and keys. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div
-  class="map"
-  class:dragged={isDragged}
+  class={['map', { dragged: isDragged }]}
   role="application"
   tabindex="0"
   aria-label={label}
@@ -53,9 +52,7 @@
   <canvas bind:this={canvas}></canvas>
   {#if tip}
     <span
-      class="tip"
-      class:left={tip.at.x > width / 2}
-      class:up={tip.at.y > height * 0.8}
+      class={['tip', { left: tip.at.x > width / 2, up: tip.at.y > height * 0.8 }]}
       style:left="{tip.at.x}px"
       style:top="{tip.at.y}px"
     >

@@ -10,7 +10,7 @@
   const { letter, colorIndex, hollow = false }: Props = $props()
 </script>
 
-<span class="badge" class:hollow style:--shard={shardColor(colorIndex)}>{letter ?? '?'}</span>
+<span class={['badge', { hollow }]} style:--shard={shardColor(colorIndex)}>{letter ?? '?'}</span>
 
 <style>
   .badge {

@@ -40,7 +40,7 @@
 </button><span
   bind:this={note}
   {id}
-  class:open={isOpen}
+  class={{ open: isOpen }}
   popover="auto"
   role="dialog"
   tabindex="-1"

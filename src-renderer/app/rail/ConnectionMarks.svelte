@@ -52,8 +52,7 @@
     {/if}
     <button
       type="button"
-      class="icon-button"
-      class:bound={connection.readOnly}
+      class={['icon-button', { bound: connection.readOnly }]}
       data-testid="read-only-switch"
       aria-pressed={connection.readOnly}
       aria-label={connection.readOnly ? text.readOnly : text.writable}

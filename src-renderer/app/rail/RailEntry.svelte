@@ -36,7 +36,7 @@
   }: Props = $props()
 </script>
 
-<li class:selected style:--environment={environmentColor}>
+<li class={{ selected }} style:--environment={environmentColor}>
   <button
     type="button"
     class="main"

@@ -20,7 +20,7 @@
 
 <div data-testid="rail-tools">
   {#each SHEETS as { sheet, icon, keys } (sheet)}
-    {@const { title } = i18n.messages[sheet]}
+    {const { title } = $derived(i18n.messages[sheet])}
     <button
       type="button"
       class="icon-button"

@@ -95,7 +95,7 @@
         bind:value={separator}
         oninput={({ currentTarget }) => change({ separator: currentTarget.value })}
       />
-      <p id="{id}-hint" class:problem={!isSeparator(separator)}>
+      <p id="{id}-hint" class={{ problem: !isSeparator(separator) }}>
         {isSeparator(separator)
           ? text.separatorHint(['user', '42', 'cart'].join(separator))
           : text.separatorInvalid(LONGEST_SEPARATOR, now.separator)}

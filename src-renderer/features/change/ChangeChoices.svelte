@@ -54,7 +54,7 @@
       onchoose={(settings) => changes.revise(draft.wanted, settings)}
     />
   {:else if preview?.keyCount !== undefined}
-    {@const { pace, noLimit } = i18n.messages.changes.fields}
+    {const { pace, noLimit } = $derived(i18n.messages.changes.fields)}
     <NumberField
       label={pace}
       value={draft.settings.keysPerSecond}

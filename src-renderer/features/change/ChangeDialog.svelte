@@ -74,9 +74,9 @@
   {onclose}
 >
   <form class="stack-4" onsubmit={start} aria-busy={changes.isPlanning}>
-    <div class="columns" class:single={!hasChoices}>
+    <div class={['columns', { single: !hasChoices }]}>
       {#if hasChoices && topology !== undefined}<ChangeChoices {draft} {preview} {topology} />{/if}
-      <div class="consequence" class:old={changes.isPlanning || changes.plan?.ok === false}>
+      <div class={['consequence', { old: changes.isPlanning || changes.plan?.ok === false }]}>
         {#if refusal !== undefined}<Failure failure={refusal} testId="change-refused" />{/if}
         {#if preview === undefined || topology === undefined}
           {#if changes.plan?.ok !== false}<p class="quiet">
@@ -114,8 +114,7 @@
       {#if !isNothing && connection?.readOnly === false}
         <button
           type="submit"
-          class="button primary"
-          class:danger={grave !== undefined}
+          class={['button primary', { danger: grave !== undefined }]}
           data-testid="change-start"
           disabled={!mayStart}
         >

@@ -44,7 +44,7 @@
         isHere={change.connectionId === connection?.connectionId}
       />{/each}
     {#if connection !== undefined && !isBusyHere && unfinished[0] !== undefined}
-      {@const operation = unfinished[0]}
+      {const operation = $derived(unfinished[0])}
       <UnfinishedChange
         {operation}
         others={unfinished.length - 1}

@@ -29,7 +29,7 @@
           {#each replicas as replica (replica)}<div>{replica}</div>{:else}–{/each}
         </td>
         <td class="wrap-anywhere">
-          <span class="flex-row-tight" class:lost={!outlivesHost}>
+          <span class={['flex-row-tight', { lost: !outlivesHost }]}>
             <Icon name={outlivesHost ? 'done' : 'alert'} size={14} />{outlivesHost ? text.outlives : text.lost}
           </span>
         </td>

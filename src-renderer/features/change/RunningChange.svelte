@@ -54,7 +54,7 @@
   </strong>
   {#if !isHere}<span class="soft truncate">{text.at(connection?.name ?? '')}</span>{/if}
   {#each lanes as { sourceId, targetId } (`${sourceId} ${targetId}`)}
-    {@const [source, target] = [shards?.get(sourceId), shards?.get(targetId)]}
+    {const [source, target] = $derived([shards?.get(sourceId), shards?.get(targetId)])}
     <span class="lane">
       <ShardBadge letter={source?.letter ?? '+'} colorIndex={source?.colorIndex} /><Icon
         name="arrow"

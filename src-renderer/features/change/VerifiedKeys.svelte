@@ -8,14 +8,18 @@
   const text = $derived(i18n.messages.changes.verified)
 </script>
 
-<section class:unsure={!verified.isComplete} aria-label={text.title(verified.isComplete)} data-testid="change-verified">
+<section
+  class={{ unsure: !verified.isComplete }}
+  aria-label={text.title(verified.isComplete)}
+  data-testid="change-verified"
+>
   <div>
     <h4 class="text-body text-strong">{text.title(verified.isComplete)}</h4>
     <ul>
       <li>{text.counts(verified.keysBefore, verified.keysAfter, verified.slotCount)}</li>
       {#if verified.sampleCount > 0}<li>{text.sample(verified.sampleCount, verified.types.join(', '))}</li>{/if}
       {#if verified.arrived}
-        {@const { keyCount, sampleCount, absentCount } = verified.arrived}
+        {const { keyCount, sampleCount, absentCount } = $derived(verified.arrived)}
         <li>{text.arrived(keyCount, sampleCount)} {absentCount === 0 ? '' : text.absent(absentCount)}</li>
       {/if}
       {#each verified.divergedReplicas as name (name)}<li>{text.diverged(name)}</li>{/each}

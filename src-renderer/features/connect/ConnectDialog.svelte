@@ -156,8 +156,7 @@
       </button>
       {#if saved !== undefined}<button
           type="button"
-          class="button"
-          class:sure={removing}
+          class={['button', { sure: removing }]}
           data-testid="profile-remove"
           onclick={remove}
         >

@@ -34,14 +34,14 @@
                 {i18n.messages.rail.environments[row.environment]}
               </b>{/if}
           </span>
-          <span class="no-wrap text-strong" class:text-bad={row.verdict === 'refused'}>
+          <span class={['no-wrap text-strong', { 'text-bad': row.verdict === 'refused' }]}>
             {text.verdicts[row.verdict]}
           </span>
         </label>
         <div class="details text-small">
           {#if row.facts.length > 0}<p>{row.facts.map((fact) => render(fact)).join(' · ')}</p>{/if}
           {#each row.warnings as warning, at (at)}
-            <p class="warning" class:text-warn={row.verdict !== 'refused'} class:text-bad={row.verdict === 'refused'}>
+            <p class={['warning', { 'text-warn': row.verdict !== 'refused', 'text-bad': row.verdict === 'refused' }]}>
               <Icon name="alert" size={12} /><span>{render(warning)}</span>
             </p>
           {/each}

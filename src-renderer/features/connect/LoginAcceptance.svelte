@@ -37,7 +37,7 @@
 <section aria-labelledby={headingId} data-testid="acceptance">
   <h3 id={headingId} class="text-body">{text.title}</h3>
   {#if review}
-    {@const { effects, command, receivers, route, digest } = review}
+    {const { effects, command, receivers, route, digest } = $derived(review)}
     {#each effects as effect, at (at)}<p>{i18n.messages.render(effect)}</p>{/each}
     {#if command !== undefined}<pre class="mono" data-testid="acceptance-command">{command}</pre>{/if}
     <p data-testid="acceptance-hosts">{text.sentTo(listed(receivers))}</p>

@@ -35,7 +35,7 @@
 
 <div class="form-stack">
   {#if form.fields.kube}
-    {@const { context, namespace, name } = form.fields.kube}
+    {const { context, namespace, name } = $derived(form.fields.kube)}
     <div class="form-row kube">
       <label class="field">
         <span>{i18n.messages.kube.inKubernetes}</span>

@@ -66,7 +66,7 @@
         />
       </label>
     </div>
-    <label class="check" class:risky={form.fields.skipVerify}>
+    <label class={['check', { risky: form.fields.skipVerify }]}>
       <input type="checkbox" name="skipVerify" bind:checked={form.fields.skipVerify} />
       <span><strong>{text.skipVerify}</strong><br />{text.skipVerifyHint}</span>
     </label>

@@ -47,7 +47,7 @@
       <dd>{render(finding.cause)}</dd>
       {#if finding.evidence.length > 0}
         <dt>{text.evidence}</dt>
-        {#each finding.evidence as line, index (index)}<dd class:mono={typeof line === 'string'}>
+        {#each finding.evidence as line, index (index)}<dd class={{ mono: typeof line === 'string' }}>
             {render(line)}
           </dd>{/each}
       {/if}

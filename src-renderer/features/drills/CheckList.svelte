@@ -15,9 +15,9 @@
 </script>
 
 {#if checks.length > 0}
-  <ul class:inline={isInline}>
+  <ul class={{ inline: isInline }}>
     {#each checks as check, index (index)}
-      {@const status = i18n.messages.drills.drill.checks[check.status]}
+      {const status = $derived(i18n.messages.drills.drill.checks[check.status])}
       <li class={check.status} data-testid="drill-check" data-status={check.status}>
         <span class="mark" role="img" aria-label={status} title={status}><HealthMark {...LOOKS[check.status]} /></span>
         <span>

@@ -17,8 +17,7 @@
 </script>
 
 {#each CLIENT_COLUMNS as column (column)}<td
-    class="number"
-    class:bad={column === 'errors' && Boolean(figures?.errors)}
+    class={['number', { bad: column === 'errors' && Boolean(figures?.errors) }]}
     data-testid={column}
   >
     {textOf(column)}

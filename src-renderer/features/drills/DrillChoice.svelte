@@ -28,8 +28,8 @@
 
 <fieldset aria-label={text.choice}>
   {#each listings as listing, index (index)}
-    {@const isOwn = listing === drills.own}
-    <label class="check wrap-anywhere" class:chosen={listing === chosen}>
+    {const isOwn = $derived(listing === drills.own)}
+    <label class={['check wrap-anywhere', { chosen: listing === chosen }]}>
       <input
         type="radio"
         name="drill"

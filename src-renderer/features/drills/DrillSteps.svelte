@@ -41,10 +41,9 @@
 {/if}
 <ol bind:this={list}>
   {#each report.steps as { say, action, status, checks }, index (index)}
-    {@const isNow = index === present}
+    {const isNow = $derived(index === present)}
     <li
-      class:now={isNow}
-      class:ahead={status === 'ahead'}
+      class={{ now: isNow, ahead: status === 'ahead' }}
       aria-current={isNow ? 'step' : undefined}
       data-testid="drill-step"
       data-status={status}
@@ -70,8 +69,7 @@
               </button>{/if}
             <button
               type="button"
-              class="button"
-              class:primary={!isFault(action)}
+              class={['button', { primary: !isFault(action) }]}
               data-testid="drill-act"
               onclick={() => void app.drills.act(run)}
             >

@@ -45,10 +45,10 @@
 </script>
 
 {#if run?.report !== undefined}
-  {@const { title, steps, metCount, checkCount } = run.report}
+  {const { title, steps, metCount, checkCount } = $derived(run.report)}
   <section
     aria-label={app.messages.drills.pages.drills}
-    class:due={due !== undefined}
+    class={{ due: due !== undefined }}
     data-testid="drill-strip"
     data-step={present}
     data-status={step?.status ?? run.status}
@@ -82,8 +82,8 @@
         {#if due === undefined}
           <CheckList checks={step.checks} isInline />
         {:else if present > 0}
-          {@const { checks } = steps[present - 1]!}
-          {@const met = checks.filter(({ status }) => status === 'met').length}
+          {const { checks } = $derived(steps[present - 1]!)}
+          {const met = $derived(checks.filter(({ status }) => status === 'met').length)}
           <p class="flex-row-tight text-note" data-testid="drill-before">
             <HealthMark {...met === checks.length ? PASSED : MISSED} size={12} />{text.stepDone(
               present,
@@ -94,14 +94,18 @@
     </div>
     {#if due !== undefined}<button
         type="button"
-        class="button"
-        class:primary={!isFault(due)}
+        class={['button', { primary: !isFault(due) }]}
         data-testid="drill-act"
         onclick={() => void app.drills.act(run)}
       >
         {isFault(due) ? text.act : text.actNow}
       </button>{/if}
-    <button type="button" class="button" class:quiet={step !== undefined} data-testid="drill-details" onclick={showAll}>
+    <button
+      type="button"
+      class={['button', { quiet: step !== undefined }]}
+      data-testid="drill-details"
+      onclick={showAll}
+    >
       {step === undefined ? text.results : text.details}<Icon name="arrow" size={14} />
     </button>
   </section>

@@ -12,7 +12,7 @@
 <dl>
   {#each figures as { id, name, value, isBad } (id)}<div>
       <dt class="text-note">{name}</dt>
-      <dd class:bad={isBad} data-testid="figure-{id}">{value ?? '–'}</dd>
+      <dd class={{ bad: isBad }} data-testid="figure-{id}">{value ?? '–'}</dd>
     </div>{/each}
 </dl>
 

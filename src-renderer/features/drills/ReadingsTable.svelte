@@ -38,13 +38,13 @@
     {#each groups as rows (rows[0]!.run.runId)}
       <tbody>
         {#each rows as row, index (row.run.runId)}
-          {@const { run } = row}
-          {@const score = isOfKind(run, 'drill') ? run.report : undefined}
-          {@const readings = row.readings.length === 0 ? [undefined] : row.readings}
+          {const { run } = $derived(row)}
+          {const score = $derived(isOfKind(run, 'drill') ? run.report : undefined)}
+          {const readings = $derived(row.readings.length === 0 ? [undefined] : row.readings)}
           <tr data-engine={run.settings.engine}>
             {#if index === 0}<th scope="rowgroup" rowspan={rows.length}>{nameOf(row)}</th>{/if}
             <td><RunLink {run} {shown} /></td>
-            <td class="number" class:bad={score !== undefined && score.metCount < score.checkCount}>
+            <td class={['number', { bad: score !== undefined && score.metCount < score.checkCount }]}>
               {score === undefined ? '' : `${score.metCount}/${score.checkCount}`}
             </td>
             {#each STAGES as mark (mark)}<td class="number">

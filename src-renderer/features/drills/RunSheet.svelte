@@ -79,7 +79,7 @@
       {@render notes?.()}
     </form>
     {#if other !== undefined}
-      {@const { kind } = other.settings}
+      {const { kind } = $derived(other.settings)}
       <p class="other" role="status" data-testid="run-other">
         {text.otherGoing(app.messages.drills.pages[kind === 'drill' ? 'drills' : kind])}<button
           type="button"

@@ -31,8 +31,7 @@
     {#if isGoing(run) || run.sandboxId !== undefined}
       <button
         type="button"
-        class="button"
-        class:quiet={!isGoing(run)}
+        class={['button', { quiet: !isGoing(run) }]}
         data-testid="run-end"
         onclick={() => void app.drills.end(run)}
       >

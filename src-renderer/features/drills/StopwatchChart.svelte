@@ -43,10 +43,10 @@
   </thead>
   <tbody>
     {#each MARKS as mark (mark)}
-      {@const { leastMs, mostMs } = reading.predictedMs[mark]}
-      {@const atMs = reading.marksMs[mark]}
-      {@const verdict = verdictOf(reading, mark)}
-      <tr class:off={verdict === 'early' || verdict === 'late'} data-testid="mark-{mark}" data-ms={atMs}>
+      {const { leastMs, mostMs } = $derived(reading.predictedMs[mark])}
+      {const atMs = $derived(reading.marksMs[mark])}
+      {const verdict = $derived(verdictOf(reading, mark))}
+      <tr class={{ off: verdict === 'early' || verdict === 'late' }} data-testid="mark-{mark}" data-ms={atMs}>
         <th scope="row"><strong>{text.marks[mark]}</strong><small class="text-note">{text.hints[mark]}</small></th>
         <td class="track" aria-hidden="true">
           {#each ticks as tickMs (tickMs)}<i class="rule" style:left={at(tickMs)}></i>{/each}

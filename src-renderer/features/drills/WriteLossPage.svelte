@@ -90,7 +90,7 @@
       >
         <tbody>
           {#each finished as each (each.runId)}
-            {@const { acknowledged, failed, outcome } = each.report!}
+            {const { acknowledged, failed, outcome } = $derived(each.report!)}
             <tr>
               <td><RunLink run={each} shown={run} /></td>
               <td>{text.faults[each.settings.fault]}</td>
@@ -103,7 +103,7 @@
               </td>
               <td class="number">{formatMs(each.settings.nodeTimeoutMs)}</td>
               <td class="number">{formatCount(acknowledged)}</td>
-              <td class="number" class:bad={outcome!.lost > 0} data-testid="lost">{formatCount(outcome!.lost)}</td>
+              <td class={['number', { bad: outcome!.lost > 0 }]} data-testid="lost">{formatCount(outcome!.lost)}</td>
               <td class="number">{formatCount(failed)}</td>
             </tr>
           {/each}

@@ -73,7 +73,7 @@
     {#each outcome.windows as { window, fromMs, toMs, lost }, index (index)}
       <li data-testid="window-{window}" data-lost={lost} style:--window={WINDOW_COLORS[window]}>
         <h4>
-          <span>{text.windows[window]}</span><span class:bad={lost > 0}>
+          <span>{text.windows[window]}</span><span class={{ bad: lost > 0 }}>
             {lost === 0 ? text.noneLost : text.lostCount(formatCount(lost))}
           </span><small>{text.span(formatMs(fromMs), formatMs(toMs))}</small>
         </h4>

@@ -63,7 +63,7 @@
   >
     {#snippet note()}
       {#if reading !== undefined}
-        {@const sizeBytes = totalBytes(reading)}
+        {const sizeBytes = $derived(totalBytes(reading))}
         <div class="note flex-row" data-testid="evidence-progress">
           <JobProgress label={text.reading} share={evidence.sentBytes / (sizeBytes || 1)} grows />
           <span class="text-note">{formatBytes(evidence.sentBytes)} / {formatBytes(sizeBytes)}</span>

@@ -82,7 +82,7 @@
       </div>
       <ul>
         {#each evidence.report.read as { name, text: summary, isUsed }, index (index)}
-          {@const input = evidence.inputs[index]!}
+          {const input = $derived(evidence.inputs[index]!)}
           <li class="flex-row" data-testid="evidence-input" data-used={isUsed}>
             <HealthMark tone={isUsed ? 'ok' : 'warn'} shape={isUsed ? 'check' : 'bang'} />
             <div class="flex-fill wrap-anywhere">

@@ -68,7 +68,7 @@
         <tbody>
           {#each shown as entry (entry)}
             <tr data-testid="log-event">
-              <td class="mono no-wrap text-soft" class:failover={entry.failover !== undefined}>{entry.time}</td>
+              <td class={['mono no-wrap text-soft', { failover: entry.failover !== undefined }]}>{entry.time}</td>
               <td class="mono">{entry.node}</td>
               <td>
                 {render(entry.text)}

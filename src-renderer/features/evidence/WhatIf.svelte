@@ -48,8 +48,9 @@
           </thead>
           <tbody>
             {#each shown as failure, index (index)}
-              {@const { kind, name, nodes, outage, summary, downSlots, lostData, votes, hasMajority } = failure}
-              {@const result = resultOf(failure)}
+              {const { kind, name, nodes, outage, summary, downSlots, lostData, votes, hasMajority } =
+                $derived(failure)}
+              {const result = $derived(resultOf(failure))}
               <tr data-testid="what-if-{kind}" data-outage={outage}>
                 <td>
                   <strong class="mono">{name}</strong>
@@ -69,7 +70,7 @@
                 {#if hasVotes}
                   <td>
                     {#if votes !== undefined}
-                      <span class:text-bad={!hasMajority}>{hasMajority ? text.kept : text.lost}</span>
+                      <span class={{ 'text-bad': !hasMajority }}>{hasMajority ? text.kept : text.lost}</span>
                       <p class="text-soft">{text.votes(votes.left, votes.total)}</p>
                     {/if}
                   </td>

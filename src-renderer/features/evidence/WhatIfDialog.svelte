@@ -44,10 +44,10 @@
   {:else if !result.ok}
     <Failure failure={result} />
   {:else}
-    {@const table = result.value}
+    {const table = $derived(result.value)}
     <WhatIf {table} {places} onplace={place} />
     {#if plans !== undefined && table.failures.some(({ outage }) => outage !== 'none')}
-      {@const whyNot = plans.whyNot ?? (table.failures.length < 2 ? text.oneHost : undefined)}
+      {const whyNot = $derived(plans.whyNot ?? (table.failures.length < 2 ? text.oneHost : undefined))}
       <div class="flex-row">
         <p class="text-note flex-fill">{whyNot ?? text.spreadHint}</p>
         <button

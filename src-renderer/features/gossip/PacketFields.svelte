@@ -41,7 +41,7 @@
     </p>
   {/if}
   {#if packet.lines.length > 0}
-    {@const columns = text.lineColumns}
+    {const columns = $derived(text.lineColumns)}
     <h4 class="text-body text-strong">{text.lines}</h4>
     <DataTable padding="3px 8px" data-testid="gossip-lines">
       <thead>
@@ -53,7 +53,7 @@
       </thead>
       <tbody>
         {#each packet.lines as { node, nodeId, address, flags, isDoubted, pingAgeS, pongAgeS }, index (index)}
-          <tr class:doubted={isDoubted}>
+          <tr class={{ doubted: isDoubted }}>
             <th scope="row" class="mono" title="{nodeId} {address}">{node}</th>
             <td class="mono meaning">{address}</td>
             <td class="mono">{flags}</td>
@@ -82,7 +82,7 @@
             <td class="number faint">{atByte ?? ''}</td>
             <th scope="row" class="mono">{name}</th>
             <td class="mono value">
-              {#if node !== undefined}<strong>{node}</strong>&nbsp;{/if}<span class:id={node !== undefined}>
+              {#if node !== undefined}<strong>{node}</strong>&nbsp;{/if}<span class={{ id: node !== undefined }}>
                 {value === '' ? '–' : value}
               </span>
             </td>

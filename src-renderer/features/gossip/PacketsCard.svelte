@@ -85,7 +85,7 @@
         onfocusout={releaseIfLeft}
       >
         {#each inspection.packets as packet (packet.packetId)}
-          {@const { packetId, atMs, type, from, to, gossip } = packet}
+          {const { packetId, atMs, type, from, to, gossip } = $derived(packet)}
           <li>
             <button
               type="button"
@@ -97,7 +97,7 @@
               <span class="moment">{formatMoment(atMs)}</span>
               <strong style:color="var(--{PACKET_TONES[type]})">{PACKET_NAMES[type]}</strong>
               <span>{from ?? '?'} → {to}</span>
-              <span class="gist truncate" class:doubts={Boolean(gossip?.doubts)}>{gistOf(packet)}</span>
+              <span class={['gist truncate', { doubts: Boolean(gossip?.doubts) }]}>{gistOf(packet)}</span>
             </button>
           </li>
         {:else}

@@ -71,10 +71,10 @@
     </p>{/if}
   <ol>
     {#each plan.faults.slice(0, MAX_FAULTS) as fault, index (index)}
-      {@const atMs = fault.atMs + (playback?.formedMs ?? 0)}
-      {@const hasBegun = playback?.formedMs !== undefined && picture!.nowMs >= atMs}
-      {@const isIdle = playback?.idleFaults.includes(index) === true}
-      <li class:begun={hasBegun && !isIdle}>
+      {const atMs = $derived(fault.atMs + (playback?.formedMs ?? 0))}
+      {const hasBegun = $derived(playback?.formedMs !== undefined && picture!.nowMs >= atMs)}
+      {const isIdle = $derived(playback?.idleFaults.includes(index) === true)}
+      <li class={{ begun: hasBegun && !isIdle }}>
         <span class="mono">{(atMs / 1000).toFixed(1)} s</span>
         {wordsOf(fault)}{#if isIdle}&nbsp;({text.idle}){:else if hasBegun}<span class="visually-hidden">
             {text.done}

@@ -23,13 +23,13 @@
     {/each}
     {#each layout.rows as { node, y, knows } (node)}
       <line class="row" x1={SPREAD_LEFT_PX} x2={layout.ticks.at(-1)?.x} y1={y} y2={y} />
-      <text class:knows x={labelX} y={y + 4} text-anchor="end">{node}</text>
+      <text class={{ knows }} x={labelX} y={y + 4} text-anchor="end">{node}</text>
     {:else}
       <text x={labelX} y={SPREAD_TOP_PX + 8} text-anchor="end">1</text>
       <text x={labelX} y={(SPREAD_TOP_PX + layout.heightPx) / 2} text-anchor="end">{text.order}</text>
       <text x={labelX} y={layout.heightPx - 4} text-anchor="end">{formatCount(spread.audience)}</text>
     {/each}
-    <path class="lines" class:dense={layout.rows.length === 0} d={layout.lines} />
+    <path class={['lines', { dense: layout.rows.length === 0 }]} d={layout.lines} />
     <path class="told" d={layout.told} stroke-width={layout.dotPx} />
     <path class="first" d={layout.first} stroke-width={layout.dotPx + 1} />
   </svg>

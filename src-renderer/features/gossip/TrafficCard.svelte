@@ -22,7 +22,8 @@
   <div class="both">
     <TrafficChart {traffic} />
     {#if predicted !== undefined}
-      {@const { nodes, nodeTimeoutMs, headerBytes, entryBytes, entries, packetBytes, pingsPerS, bytesPerS } = predicted}
+      {const { nodes, nodeTimeoutMs, headerBytes, entryBytes, entries, packetBytes, pingsPerS, bytesPerS } =
+        $derived(predicted)}
       <DataTable padding="3px 8px">
         <thead>
           <tr>

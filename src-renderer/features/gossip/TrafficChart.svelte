@@ -28,7 +28,7 @@
     <line x2={width} y1={BASE_PX} y2={BASE_PX} />
     <text y="11">{formatRate(top)}</text>
     {#each seconds as { second, heartbeatBytes, otherBytes }, index (second)}
-      {@const all = heartbeatBytes + otherBytes}
+      {const all = $derived(heartbeatBytes + otherBytes)}
       <g transform="translate({index * barPx})">
         <title>{second} s: {formatRate(all)}</title>
         <rect class="heartbeats" width={barPx * 0.8} y={yOf(heartbeatBytes)} height={BASE_PX - yOf(heartbeatBytes)} />

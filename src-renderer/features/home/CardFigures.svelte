@@ -63,8 +63,7 @@
       <dt class="text-faint text-small"><WithTerms text={text.figures[figure.id]} /></dt>
       <dd
         data-testid="home-{figure.id}"
-        class:unknown={figure.value === undefined}
-        class:bad={'isBad' in figure && figure.isBad}
+        class={{ unknown: figure.value === undefined, bad: 'isBad' in figure && figure.isBad }}
       >
         {figure.value ?? i18n.messages.app.unknown}
       </dd>
@@ -72,7 +71,7 @@
   {/each}
   <div class="operations">
     <dt class="text-faint text-small">{text.figures.operations}</dt>
-    <dd class:unknown={glance?.opsPerS === undefined}>
+    <dd class={{ unknown: glance?.opsPerS === undefined }}>
       <span data-testid="home-operations">{counted(glance?.opsPerS) ?? i18n.messages.app.unknown}</span>
       {#if trail !== undefined}
         <svg viewBox="0 0 100 30" preserveAspectRatio="none" aria-hidden="true" data-testid="home-trail">

@@ -26,7 +26,7 @@
 
 {#snippet savedCards(profiles: typeof connections.saved)}
   {#each profiles as { profileId, name, seeds, kube, environment } (profileId)}
-    {@const address = kube ? `${kube.namespace}/${kube.name}` : displayAddress(seeds[0]!)}
+    {const address = $derived(kube ? `${kube.namespace}/${kube.name}` : displayAddress(seeds[0]!))}
     <RestingCard
       name={name ?? address}
       note={address}

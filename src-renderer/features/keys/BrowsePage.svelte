@@ -94,7 +94,7 @@
         <EmptyState icon="key" title={text.choose} hint={text.chooseHint} />
       {:else}
         {#key opened}
-          {@const name = untrack(() => opened)}
+          {const name = $derived(untrack(() => opened))}
           <ValuePanel
             {connection}
             {name}

@@ -36,7 +36,7 @@
       {#if value.group !== undefined}· {text.group} <strong><bdi>{value.group}</bdi></strong>{/if}
       · <strong>{text.database(value.db)}</strong>
     </p>
-    {#if value.typedReplica !== undefined}<p class:warn={verb === 'writes'}>
+    {#if value.typedReplica !== undefined}<p class={{ warn: verb === 'writes' }}>
         {text.typedReplica[verb](value.typedReplica)}
       </p>{/if}
   {/if}

@@ -18,14 +18,14 @@
 
 <span class="indent" style:width="{14 * Math.min(row.depth, MAX_INDENTS)}px"></span>
 {#if row.kind === 'folder'}
-  <span class="twist" class:open={row.isOpen}><Icon name="chevron" size={14} /></span>
+  <span class={['twist', { open: row.isOpen }]}><Icon name="chevron" size={14} /></span>
   <span class="name truncate"><bdi data-testid="key-label">{row.label}</bdi></span>
   <span class="fact" data-testid="folder-count">{formatCount(row.keyCount)}</span>
 {:else}
   <span title={row.owner && text.place(row.slot, formatAddress(row.owner))}>
     <ShardBadge letter={row.owner?.shard} colorIndex={row.owner?.colorIndex} />
   </span>
-  <span class="name truncate" class:gone={isGone} title={row.name?.slice(0, 1000) ?? text.tooLong}>
+  <span class={['name truncate', { gone: isGone }]} title={row.name?.slice(0, 1000) ?? text.tooLong}>
     <bdi data-testid="key-label">{row.label}</bdi>
   </span>
   {#if timeLeft !== undefined}<span class="fact expires" title={text.expiresIn(timeLeft)}>

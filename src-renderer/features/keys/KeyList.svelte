@@ -165,8 +165,13 @@
   <p class="note">{text.full}</p>
 {/if}
 {#if view?.ranking !== undefined}
-  {@const { by, isMeasuring, unknownCount } = view.ranking}
-  <p class="note" class:plain={unknownCount === 0} role="status" data-testid="keys-sorted" data-measuring={isMeasuring}>
+  {const { by, isMeasuring, unknownCount } = $derived(view.ranking)}
+  <p
+    class={['note', { plain: unknownCount === 0 }]}
+    role="status"
+    data-testid="keys-sorted"
+    data-measuring={isMeasuring}
+  >
     {text.sorts[by]}
     {#if isMeasuring}· {text.measured(formatCount(view.rowCount))}{/if}
     {#if unknownCount > 0}· {text.notMeasured(formatCount(unknownCount))}{/if}

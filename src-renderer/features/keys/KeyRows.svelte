@@ -205,10 +205,9 @@
   <div class="content" style:height="{scrollHeightPx(list)}px">
     <div class="rows" style:translate="0 {scrollTopPx - abovePx + inSight.first * ROW_HEIGHT_PX}px">
       {#each Array.from({ length: inSight.end - inSight.first }, (_, at) => inSight.first + at) as index (index % mostInSight)}
-        {@const row = results.rowAt(index)}
+        {const row = $derived(results.rowAt(index))}
         <div
-          class="row"
-          class:active={index === cursorIndex}
+          class={['row', { active: index === cursorIndex }]}
           id="{id}-{index}"
           role="treeitem"
           data-index={index}

@@ -9,8 +9,7 @@
 
 <button
   type="submit"
-  class="button"
-  class:primary={!isRunning}
+  class={['button', { primary: !isRunning }]}
   data-testid="{testId}-{isRunning ? 'stop' : 'start'}"
   formnovalidate={isRunning}
   disabled={!isRunning && !isValid}

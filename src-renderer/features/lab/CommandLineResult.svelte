@@ -26,7 +26,7 @@
   <p class="words">
     {#each answer.words as word, index (index)}
       {#if word.slot === undefined}<code>{word.text}</code>{:else}
-        {@const shard = topology === undefined ? undefined : shardOfSlot(topology, word.slot)}
+        {const shard = $derived(topology === undefined ? undefined : shardOfSlot(topology, word.slot))}
         <span class="key" style:--shard={shardColor(shard?.colorIndex)}>
           <code>{word.text}</code><small class="text-note">{word.slot}</small>{#if shard}<ShardBadge
               letter={shard.letter}

@@ -46,8 +46,8 @@
         </thead>
         <tbody>
           {#each walk.steps as step, index (step.at)}
-            {@const after = bits(step.after)}
-            <tr class:last={index === walk.steps.length - 1}>
+            {const after = $derived(bits(step.after))}
+            <tr class={{ last: index === walk.steps.length - 1 }}>
               <td class="at">{index + 1}</td>
               <td><b>{letterOf(step.byte)}</b> {hex(step.byte, 2)}</td>
               <td>{hex(step.before, 4)}</td>

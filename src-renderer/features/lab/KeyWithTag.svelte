@@ -14,7 +14,7 @@
 
 <code class="key">
   {#if answer.key === ''}<i>{i18n.messages.lookup.emptyName}</i>{:else}{parts.before}<mark
-      class:whole={answer.tag === undefined}
+      class={{ whole: answer.tag === undefined }}
     >
       {parts.hashed}
     </mark>{parts.after}{/if}

@@ -33,7 +33,7 @@
 <div class="state" data-testid="migration-state" data-phase={migration.phase}>
   <div class="ends">
     {#each [migration.from, migration.to] as end, index (end.nodeId)}
-      {#if index === 1}<span class="arrow" class:open={migration.phase === 'open'}>
+      {#if index === 1}<span class={['arrow', { open: migration.phase === 'open' }]}>
           <small class="mono">{migration.slot}</small><Icon name="arrow" />
         </span>{/if}
       <span class="end">
@@ -56,8 +56,7 @@
       <li>
         <button
           type="button"
-          class="button"
-          class:primary={step === 'open'}
+          class={['button', { primary: step === 'open' }]}
           data-testid="migration-{step}"
           disabled={lab.busy}
           onclick={() => onask(step)}

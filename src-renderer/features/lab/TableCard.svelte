@@ -70,7 +70,7 @@
   </div>
   {#if lab.table}
     <p data-testid="table-wrong">
-      <b class="text-ok" class:wrong={wrongCount > 0}>
+      <b class={['text-ok', { wrong: wrongCount > 0 }]}>
         {wrongCount === 0 ? text.right : text.wrong(formatCount(wrongCount))}
       </b>
       {#if lab.table.learnedCount > 0}<span>{text.learned(lab.table.learnedCount)}</span>{/if}

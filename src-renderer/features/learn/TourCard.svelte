@@ -66,8 +66,7 @@
 <TourRings testIds={POINTS_AT[step]} />
 <div
   bind:this={card}
-  class="card"
-  class:above={layout.dockShown && step === 'trace'}
+  class={['card', { above: layout.dockShown && step === 'trace' }]}
   role="dialog"
   tabindex="-1"
   aria-label={text.label}

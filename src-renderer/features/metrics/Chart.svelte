@@ -102,7 +102,7 @@
         {#if !isOfProcess}<span class="each">{text.each}</span>{/if}{kind.format(values[0].value)}
       </span>
     {:else if values[0]}
-      {@const { node, value } = values[0]}
+      {const { node, value } = $derived(values[0])}
       <span
         class="worst"
         title="{kind.isLowBad ? text.lowest : text.highest}: {formatAddress(node)}"

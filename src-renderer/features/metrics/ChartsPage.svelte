@@ -76,8 +76,7 @@
         </label>
         <button
           type="button"
-          class="button"
-          class:primary={charts.isPaused}
+          class={['button', { primary: charts.isPaused }]}
           data-testid="figures-pause"
           onclick={() => charts.togglePause()}
         >

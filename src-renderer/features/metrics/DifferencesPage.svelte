@@ -92,7 +92,7 @@
   groupOf={({ difference }) => difference}
 >
   {#snippet tools({ rows })}
-    {@const expectedCount = rows.filter(({ nature }) => nature !== 'differs').length}
+    {const expectedCount = $derived(rows.filter(({ nature }) => nature !== 'differs').length)}
     {#if expectedCount > 0}<label class="check">
         <input type="checkbox" data-testid="figures-expected" bind:checked={showsExpected} />{text.showExpected(
           expectedCount,

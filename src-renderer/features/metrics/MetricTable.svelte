@@ -56,7 +56,7 @@
   {:else if column.kind === 'nodes'}
     <NodeList nodes={column.of(row)} />
   {:else if column.kind === 'number' || column.kind === 'time'}
-    {@const number = column.of(row)}
+    {const number = $derived(column.of(row))}
     {#if number === undefined}<span title={text.unknown} aria-hidden="true">–</span><span class="visually-hidden">
         {text.unknown}
       </span>{:else}{column.kind === 'time' ? formatMoment(number, Date.now()) : column.format(number)}{/if}
@@ -74,10 +74,10 @@
         <tr>
           {#if lead}<th scope="col" class="lead"><span class="visually-hidden">{leadTitle}</span></th>{/if}
           {#each columns as column (column.id)}
-            {@const isSorted = order?.columnId === column.id}
+            {const isSorted = $derived(order?.columnId === column.id)}
             <th
               scope="col"
-              class:number={column.kind === 'number'}
+              class={{ number: column.kind === 'number' }}
               aria-sort={isSorted ? (order?.isFalling ? 'descending' : 'ascending') : undefined}
             >
               <button type="button" data-testid="figures-sort-{column.id}" onclick={() => sortBy(column)}>
@@ -89,20 +89,16 @@
       </thead>
       <tbody>
         {#each shown as row, at (at)}
-          {@const continues = groupOf !== undefined && at > 0 && groupOf(row) === groupOf(shown[at - 1]!)}
-          <tr class:continues>
+          {const continues = $derived(groupOf !== undefined && at > 0 && groupOf(row) === groupOf(shown[at - 1]!))}
+          <tr class={{ continues }}>
             {#if lead}<td class="lead">{@render lead(row)}</td>{/if}
             {#each columns as column (column.id)}
-              {@const mark = column.mark?.(row)}
-              {@const wraps =
-                column.kind === 'nodes' || (column.kind === 'exact' && column.of(row).length > SHORT_LETTERS)}
-              <td
-                class:number={column.kind === 'number'}
-                class:wraps
-                class:wide={'isWide' in column}
-                data-column={column.id}
-              >
-                <span class:visually-hidden={continues && column.isOfGroup}>
+              {const mark = $derived(column.mark?.(row))}
+              {const wraps = $derived(
+                column.kind === 'nodes' || (column.kind === 'exact' && column.of(row).length > SHORT_LETTERS),
+              )}
+              <td class={{ number: column.kind === 'number', wraps, wide: 'isWide' in column }} data-column={column.id}>
+                <span class={{ 'visually-hidden': continues && column.isOfGroup }}>
                   {@render value(column, row)}{#if mark}<span class="mark">{mark}</span>{/if}
                 </span>
               </td>

@@ -18,7 +18,7 @@
   const i18n = getLanguage()
 </script>
 
-<div class="text-note wrap-anywhere" class:warning={isWarning} data-testid={testId}>
+<div class={['text-note wrap-anywhere', { warning: isWarning }]} data-testid={testId}>
   <p>
     <span>
       {#if isWarning}<Icon name="alert" size={14} />{/if}{text}

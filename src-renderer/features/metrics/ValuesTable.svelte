@@ -133,7 +133,7 @@
   onsort={(chosen) => (order = chosen)}
 >
   {#snippet lead({ node })}
-    {@const address = formatAddress(node)}
+    {const address = $derived(formatAddress(node))}
     <input
       type="checkbox"
       aria-label={text.draw(address)}

@@ -54,7 +54,7 @@
   </FindingCard>
 {/if}
 {#each outages as { node, successor, sinceMs, lengthMs, isOver, closedConnections }, at (at)}
-  {@const length = lengthMs === 0 ? undefined : formatDuration(lengthMs)}
+  {const length = $derived(lengthMs === 0 ? undefined : formatDuration(lengthMs))}
   <FindingCard tone="note" code="outage">
     <strong>
       {formatClock(sinceMs)} · {successor === undefined

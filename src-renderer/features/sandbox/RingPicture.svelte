@@ -18,7 +18,7 @@
   })
 </script>
 
-<svg class:busy viewBox="0 0 260 260" aria-hidden="true">
+<svg class={{ busy }} viewBox="0 0 260 260" aria-hidden="true">
   <circle class="orbit" cx="130" cy="130" r="104" />
   <g class="ring">
     {#each shards as shard (shard.index)}

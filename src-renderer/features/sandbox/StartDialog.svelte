@@ -65,7 +65,7 @@
 </script>
 
 <Dialog title={text.optionsTitle} testId="start-dialog" onclose={leave}>
-  <form class="stack-4" class:long={engine !== 'embedded'} onsubmit={submit}>
+  <form class={['stack-4', { long: engine !== 'embedded' }]} onsubmit={submit}>
     <label class="field">
       <span>{text.name}</span>
       <input
@@ -84,7 +84,7 @@
     <fieldset class="modes">
       <legend class="field-label">{text.mode}</legend>
       {#each MODES as each (each)}
-        <label class:chosen={mode === each}>
+        <label class={{ chosen: mode === each }}>
           <input type="radio" name="mode" value={each} bind:group={mode} />
           <span><strong>{text.modes[each]}</strong><br />{text.modeHints[each]}</span>
         </label>
@@ -136,7 +136,7 @@
     <fieldset>
       <legend class="field-label">{text.engine}</legend>
       {#each engines as each (each)}
-        <label class:chosen={engine === each}>
+        <label class={{ chosen: engine === each }}>
           <input type="radio" name="engine" value={each} bind:group={engine} />
           <span>
             <strong>{text.engines[each]}</strong><br />{each === 'embedded'

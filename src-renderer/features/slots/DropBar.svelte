@@ -25,10 +25,10 @@
 {#if drag.load}
   <div class="bar" data-testid="drop-bar">
     <p class="text-note">{app.messages.actions.dropOn}</p>
-    <ul class:brief={places.length > NAMED}>
+    <ul class={{ brief: places.length > NAMED }}>
       {#each places as shard (shard.letter)}
-        {@const node = nodes.get(shard.primaryId)}
-        <li data-drop-node={shard.primaryId} class:over={drag.overId === shard.primaryId}>
+        {const node = $derived(nodes.get(shard.primaryId))}
+        <li data-drop-node={shard.primaryId} class={{ over: drag.overId === shard.primaryId }}>
           <ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} />
           {#if places.length <= NAMED && node}<code class="truncate flex-fill">{displayAddress(node)}</code><small
               class="text-note"

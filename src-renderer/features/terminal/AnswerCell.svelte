@@ -5,7 +5,7 @@
   const text = $derived(getApp().messages.answers)
 </script>
 
-<span class="cell mono" class:odd>
+<span class={['cell mono', { odd }]}>
   {#if odd}<span aria-hidden="true">≠</span>
     <span class="visually-hidden">{text.odd}: </span>{/if}{#if value === null}<i class="text-faint">
       {text.missing}

@@ -23,11 +23,11 @@
   </thead>
   <tbody>
     {#each rows.slice(0, count) as row (row.label)}
-      <tr class:differs={row.differs}>
+      <tr class={{ differs: row.differs }}>
         <th scope="row" class="mono" title={row.label}>
           {#each row.label.split(/(?<=_)/) as part, at (at)}{part}<wbr />{/each}
         </th>
-        {#each row.cells as cell, at (at)}<td class:odd={row.odd[at]}>
+        {#each row.cells as cell, at (at)}<td class={{ odd: row.odd[at] }}>
             <AnswerCell value={cell} odd={row.odd[at] ?? false} />
           </td>{/each}
       </tr>

@@ -28,7 +28,7 @@
   <header>
     <div class="what">
       <strong class="mono truncate">{answers.command}</strong>
-      <span class:differs={differing > 0}>
+      <span class={{ differs: differing > 0 }}>
         {i18n.messages.terminalTools.targets[answers.target]}{i18n.messages.app.colon}{verdict}
       </span>
     </div>

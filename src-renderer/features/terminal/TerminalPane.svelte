@@ -65,7 +65,7 @@
   })
 </script>
 
-<div class="pane" class:active data-testid={active ? 'terminal' : undefined}>
+<div class={['pane', { active }]} data-testid={active ? 'terminal' : undefined}>
   <div class="screen" {@attach attachScreen}></div>
   {#if tab.closedReason !== undefined}
     <div class="ended" role="status">

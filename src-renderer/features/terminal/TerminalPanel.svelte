@@ -72,9 +72,9 @@
       <div class="row">
         <div class="tabs" role="group" aria-label={text.tabs}>
           {#each terminals.tabs as tab (tab.tabId)}
-            {@const badge = badgeOf(tab)}
-            {@const isActive = tab.tabId === terminals.activeId}
-            <div class="tab-item" class:active={isActive} {@attach isActive ? keepInSight : undefined}>
+            {const badge = $derived(badgeOf(tab))}
+            {const isActive = $derived(tab.tabId === terminals.activeId)}
+            <div class={['tab-item', { active: isActive }]} {@attach isActive ? keepInSight : undefined}>
               <button
                 type="button"
                 class="name"
@@ -105,7 +105,7 @@
           {isCluster}
         />{/if}
     </div>
-    <div class="beside" class:answered={answers !== undefined}>
+    <div class={['beside', { answered: answers !== undefined }]}>
       <div class="panes">
         {#each terminals.tabs as tab (tab.tabId)}
           <!-- Loaded with the first terminal: xterm is a quarter of all scripts, and the page is there sooner without it. -->
@@ -119,7 +119,7 @@
         {/each}
       </div>
       {#if active?.terminalId !== undefined && answers !== undefined}
-        {@const { terminalId, connectionId } = active}
+        {const { terminalId, connectionId } = $derived(active)}
         <AnswersPanel
           {answers}
           {connectionId}

@@ -48,13 +48,12 @@
 <div class="tools">
   {#if doing.activity !== 'idle'}
     <div
-      class="running"
-      class:late={doing.activity === 'command' || doing.activity === 'several'}
+      class={['running', { late: doing.activity === 'command' || doing.activity === 'several' }]}
       role="status"
       data-testid="terminal-activity"
     >
       {#if doing.progress}
-        {@const { slotsDone, slotCount, keysDone, keyCount, keysPerSecond, leftMs } = doing.progress}
+        {const { slotsDone, slotCount, keysDone, keyCount, keysPerSecond, leftMs } = $derived(doing.progress)}
         <JobProgress label={text.operation} share={fractionDone(doing.progress)} widthPx={96} />
         <span
           class="figures"
@@ -77,7 +76,7 @@
       </button>
     </div>
   {/if}
-  <label class:set={doing.target !== 'node'}>
+  <label class={{ set: doing.target !== 'node' }}>
     <span class="visually-hidden">{text.target}</span>
     <select
       data-testid="terminal-target"

@@ -38,7 +38,7 @@
 
 {#if first}
   <div
-    class:urgent={first.finding.severity === 'error'}
+    class={{ urgent: first.finding.severity === 'error' }}
     role="status"
     data-testid="advice"
     data-matter={first.finding.rule}

@@ -46,7 +46,7 @@
     <p class="lead">{text.historyLead}</p>
     <ol reversed>
       {#each rows as { entry, sinceMs } (entry.id)}
-        <li class:shown={entry.id === shownId} data-testid="history-entry">
+        <li class={{ shown: entry.id === shownId }} data-testid="history-entry">
           <button type="button" class="moment" aria-pressed={entry.id === shownId} onclick={() => show(entry.id)}>
             <b>{formatClock(entry.atMs)}</b>
             <small class="text-note">{sinceMs === undefined ? '' : text.after(formatDuration(sinceMs))}</small>

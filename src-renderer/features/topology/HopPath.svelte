@@ -12,7 +12,7 @@
 </script>
 
 {#if legs.length > 0}
-  <g class="way" class:live aria-hidden="true" data-testid="hop-path">
+  <g class={['way', { live }]} aria-hidden="true" data-testid="hop-path">
     <circle class="client" cx={client.x} cy={client.y} r="5" />
     {#each legs as leg (leg.number)}
       <g class={leg.tone} style:--order={leg.number - 1}>

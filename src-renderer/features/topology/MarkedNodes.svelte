@@ -15,7 +15,7 @@
 {#if marked.length > 0}
   <div class="flex-row flex-wrap flex-fixed text-note" data-testid="marked-nodes">
     {#each marked.slice(0, SHOWN_COUNT) as node (node.nodeId)}
-      {@const mark = app.markOf(node)}
+      {const mark = $derived(app.markOf(node))}
       <button type="button" class="icon-button" onclick={() => app.selection.node(node.nodeId)}>
         <HealthMark {...serverLook(node, mark)} />{displayAddress(node)}{app.messages.app.colon}{healthText(
           node,

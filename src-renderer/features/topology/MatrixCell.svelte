@@ -35,8 +35,7 @@
 </script>
 
 <td
-  class:differs={first !== undefined}
-  class:own
+  class={{ differs: first !== undefined, own }}
   title={belief === undefined ? text.unknownNode : title}
   data-testid="matrix-cell"
   data-differs={cell.differs.join(' ')}

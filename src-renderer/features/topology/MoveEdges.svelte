@@ -29,9 +29,9 @@
   </marker>
 </defs>
 {#each edges as edge (`${edge.fromNodeId}>${edge.toNodeId}`)}
-  {@const text = label(edge)}
-  {@const width = labelWidth(text) + 18}
-  <g class:half={!edge.bothEnds} data-testid="slot-move">
+  {const text = $derived(label(edge))}
+  {const width = $derived(labelWidth(text) + 18)}
+  <g class={{ half: !edge.bothEnds }} data-testid="slot-move">
     <title>{text}{edge.bothEnds ? '' : ` · ${i18n.messages.topology.movingOneEnd}`}</title>
     <path class="edge" d={edge.path} marker-end="url(#move-arrow)" />
     {#if !quiet}

@@ -111,13 +111,18 @@
 </script>
 
 <g
-  class="node {box.form}"
-  class:replica={node.role !== 'primary' || former}
-  class:down={look.tone === 'bad' && !former && mark === undefined}
-  class:refusing={mark === 'refuses-writes'}
-  class:former
-  class:changed={change !== undefined}
-  class:dimmed
+  class={[
+    'node',
+    box.form,
+    {
+      replica: node.role !== 'primary' || former,
+      down: look.tone === 'bad' && !former && mark === undefined,
+      refusing: mark === 'refuses-writes',
+      former,
+      changed: change !== undefined,
+      dimmed,
+    },
+  ]}
   role="button"
   tabindex="0"
   aria-label={label}

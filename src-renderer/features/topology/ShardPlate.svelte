@@ -14,11 +14,10 @@
 </script>
 
 <g
-  class="plate"
-  class:selected
-  class:loose={box.letter === undefined}
-  class:place={isPlace}
-  class:over={isPlace && app.drag.overId === primaryId}
+  class={[
+    'plate',
+    { selected, loose: box.letter === undefined, place: isPlace, over: isPlace && app.drag.overId === primaryId },
+  ]}
   data-drop-node={primaryId}
   {@attach opensMenu(
     (at, opener) => box.letter !== undefined && openActionMenu({ letter: box.letter }, at, opener, app),

@@ -54,10 +54,14 @@
   {/each}
   {#each topology.shards as shard (shard.letter)}
     <g
-      class="arcs"
-      class:down={isDown(shard, topology)}
-      class:selected={selectedLetter === shard.letter}
-      class:faded={selectedLetter !== undefined && selectedLetter !== shard.letter}
+      class={[
+        'arcs',
+        {
+          down: isDown(shard, topology),
+          selected: selectedLetter === shard.letter,
+          faded: selectedLetter !== undefined && selectedLetter !== shard.letter,
+        },
+      ]}
       role="button"
       tabindex="0"
       aria-label={app.messages.inspector.shard(shard.letter)}
@@ -78,7 +82,7 @@
       {/each}
     </g>
   {/each}
-  <text class="count" class:short={topology.slotsServed < 16384} x={ring.centre.x} y={ring.centre.y - 2}>
+  <text class={['count', { short: topology.slotsServed < 16384 }]} x={ring.centre.x} y={ring.centre.y - 2}>
     {formatCount(topology.slotsServed)}
   </text>
   <text class="unit" x={ring.centre.x} y={ring.centre.y + 16}>/ {formatCount(16384)} {text.slotsShort}</text>

@@ -24,8 +24,10 @@
   {#each topology.shards as shard (shard.letter)}
     <g
       style:--shard={shardColor(shard.colorIndex)}
-      class:down={isDown(shard, topology)}
-      class:faded={selection.current.kind === 'shard' && selection.current.letter !== shard.letter}
+      class={{
+        down: isDown(shard, topology),
+        faded: selection.current.kind === 'shard' && selection.current.letter !== shard.letter,
+      }}
     >
       <title>
         {i18n.messages.inspector.shard(shard.letter)} · {slotRangesText(

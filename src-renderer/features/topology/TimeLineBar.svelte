@@ -91,7 +91,7 @@
   }
 </script>
 
-<section class:past={isPast} aria-label={text.label} data-testid="time-line">
+<section class={{ past: isPast }} aria-label={text.label} data-testid="time-line">
   <div class="controls">
     <button
       type="button"
@@ -172,8 +172,7 @@
   </div>
   <button
     type="button"
-    class="button live"
-    class:on={!isPast}
+    class={['button live', { on: !isPast }]}
     disabled={!isPast}
     data-testid="time-live"
     onclick={() => timeLine.goLive()}

@@ -93,7 +93,7 @@
         <ShardPlate {box} />
       {/each}
       {#each boxes as box (box.nodeId)}
-        {@const node = nodes.get(box.nodeId)}
+        {const node = $derived(nodes.get(box.nodeId))}
         {#if node}
           <NodeMark
             {node}

@@ -97,14 +97,12 @@
           <td colspan={columnCount}></td>
         </tr>{/if}
       {#each rows.slice(seen.first, seen.end) as { node, shard, leads, firstOfShard }, index (node.nodeId)}
-        {@const ranges = shard && leads ? formatSlotRanges(shard.slotRanges, 3) : undefined}
-        {@const mark = app.markOf(node)}
-        {@const isSelected = app.selection.isNode(node.nodeId) || app.selection.hasPort(node.port)}
+        {const ranges = $derived(shard && leads ? formatSlotRanges(shard.slotRanges, 3) : undefined)}
+        {const mark = $derived(app.markOf(node))}
+        {const isSelected = $derived(app.selection.isNode(node.nodeId) || app.selection.hasPort(node.port))}
         <tr
           aria-rowindex={seen.first + index + 2}
-          class:first={firstOfShard}
-          class:selected={isSelected}
-          class:wanted={wanted.includes(node.port)}
+          class={{ first: firstOfShard, selected: isSelected, wanted: wanted.includes(node.port) }}
           data-testid="node-{node.port}"
           data-role={node.role}
           onclick={(event) => pickNode(node, event, app)}

@@ -62,14 +62,14 @@
 <section
   aria-label={text.label}
   data-testid="topology"
-  class:stale={broken}
+  class={{ stale: broken }}
   data-taken={topology?.takenAtMs}
   data-epoch={topology?.currentEpoch}
 >
   {#if topology !== undefined && connection !== undefined}
     <header>
       <h2 class="truncate" title={connection.name}>{connection.name}</h2>
-      <span class="fact state {topology.state}" class:troubled={isTroubled} data-testid="cluster-state">
+      <span class={['fact state', topology.state, { troubled: isTroubled }]} data-testid="cluster-state">
         <HealthMark {...STATE_MARK[isTroubled ? 'troubled' : topology.state]} /><span class="long">
           {topology.kind === 'cluster' ? text.stateLabel : app.messages.inspector.state}{app.messages.app.colon}
         </span>{text.states[topology.state]}

@@ -59,7 +59,7 @@
     <EmptyState icon="topology" title={text.empty} hint={text.emptyHint} />
   {:else}
     <div class="summary">
-      <p class="verdict text-strong" class:text-warn={picture.disputedCount > 0} data-testid="views-verdict">
+      <p class={['verdict text-strong', { 'text-warn': picture.disputedCount > 0 }]} data-testid="views-verdict">
         {#if picture.disputedCount === 0}<HealthMark tone="ok" shape="check" />{text.allAgree(heard)}
         {:else}<HealthMark tone="warn" shape="bang" />{text.differ(picture.disputedCount)}{/if}
       </p>
@@ -73,7 +73,7 @@
             <tr>
               <th scope="col">{text.about} ↓ · {text.saidBy} →</th>
               {#each matrix.columns as column (column.viewerIds[0])}
-                {@const shard = shards.get(column.viewerIds[0] ?? '')}
+                {const shard = $derived(shards.get(column.viewerIds[0] ?? ''))}
                 <th
                   scope="col"
                   title="{column.viewerIds.slice(0, 40).map(nameOf).join(' ')}&#10;{text.age(
@@ -92,7 +92,7 @@
                 </th>
               {/each}
               {#each silentColumns as { nodeId, reason } (nodeId)}
-                {@const shard = shards.get(nodeId)}
+                {const shard = $derived(shards.get(nodeId))}
                 <th scope="col" title={i18n.messages.render(reason ?? '')}>
                   <span class="who">
                     <ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} hollow={isHollow(nodeId)} /><code>
@@ -105,7 +105,7 @@
           </thead>
           <tbody>
             {#each rows as row (row.nodeId)}
-              {@const shard = shards.get(row.nodeId)}
+              {const shard = $derived(shards.get(row.nodeId))}
               <tr data-testid="matrix-row">
                 <th scope="row">
                   <button type="button" onclick={() => selection.node(row.nodeId)}>
@@ -117,7 +117,7 @@
                   </button>
                 </th>
                 {#each row.cells as cell, index (matrix.columns[index]?.viewerIds[0])}
-                  {@const viewers = matrix.columns[index]?.viewerIds ?? []}
+                  {const viewers = $derived(matrix.columns[index]?.viewerIds ?? [])}
                   <MatrixCell
                     {cell}
                     nodeId={row.nodeId}

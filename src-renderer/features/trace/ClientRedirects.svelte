@@ -105,7 +105,7 @@
                   <td class="number moved">{formatCount(application.moved)}</td>
                   <td class="number ask">{formatCount(application.ask)}</td>
                   <td class="number">{formatCount(application.refused)}</td>
-                  <td class="number" class:warn={doesNotLearn(application)}>{formatCount(application.repeated)}</td>
+                  <td class={['number', { warn: doesNotLearn(application) }]}>{formatCount(application.repeated)}</td>
                 </tr>
               {/each}
             </tbody>

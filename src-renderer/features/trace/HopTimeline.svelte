@@ -13,7 +13,7 @@
 
 <ol>
   {#each trace.hops as hop, index (index)}
-    {@const place = placeOf(hop, topology)}
+    {const place = $derived(placeOf(hop, topology))}
     <li class={replyTone(hop.reply)}>
       <span class="number">{index + 1}</span>
       <div>

@@ -54,13 +54,13 @@
   {/each}
   {#each rows as { row, y, isLast }, index (index)}
     {#if row.kind === 'table'}
-      <g class="row table" class:changed={row.change !== undefined} class:last={isLast}>
+      <g class={['row table', { changed: row.change !== undefined, last: isLast }]}>
         <rect x={CLIENT - 50} y={y - 15} width="320" height="22" rx="5" />
         <text x={CLIENT - 40} y={y + 1}>{tableWords(row)}</text>
       </g>
     {:else}
-      {@const far = laneX(row.lane, gap)}
-      <g class="row {row.kind} {row.kind === 'reply' ? row.tone : ''}" class:last={isLast}>
+      {const far = $derived(laneX(row.lane, gap))}
+      <g class={['row', row.kind, row.kind === 'reply' ? row.tone : '', { last: isLast }]}>
         {#if row.kind === 'reply'}
           <line x1={far} y1={y} x2={CLIENT + 8} y2={y} />
           <path d="M{CLIENT + 10} {y - 4}l-8 4l8 4" />

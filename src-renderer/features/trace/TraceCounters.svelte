@@ -51,8 +51,8 @@
         </thead>
         <tbody>
           {#each tallies.nodes as node (displayAddress(node.node))}
-            {@const place = placeAt(node.node, topology)}
-            {@const address = displayAddress(node.node)}
+            {const place = $derived(placeAt(node.node, topology))}
+            {const address = $derived(displayAddress(node.node))}
             <tr>
               <td>
                 <button
@@ -69,9 +69,9 @@
                 </button>
               </td>
               <td class="number">{formatCount(node.hops)}</td>
-              <td class="number" class:moved={node.moved > 0}>{formatCount(node.moved)}</td>
-              <td class="number" class:ask={node.ask > 0}>{formatCount(node.ask)}</td>
-              <td class="number" class:errors={node.errors > 0}>{formatCount(node.errors)}</td>
+              <td class={['number', { moved: node.moved > 0 }]}>{formatCount(node.moved)}</td>
+              <td class={['number', { ask: node.ask > 0 }]}>{formatCount(node.ask)}</td>
+              <td class={['number', { errors: node.errors > 0 }]}>{formatCount(node.errors)}</td>
               <td class="number">{formatDuration(node.meanMs)}</td>
               <td class="number">{formatDuration(node.slowestMs)}</td>
             </tr>
@@ -109,9 +109,9 @@
                 </svg>
               </td>
               <td class="number">{formatCount(slot.commands)}</td>
-              <td class="number" class:moved={slot.moved > 0}>{formatCount(slot.moved)}</td>
-              <td class="number" class:ask={slot.ask > 0}>{formatCount(slot.ask)}</td>
-              <td class="number" class:errors={slot.errors > 0}>{formatCount(slot.errors)}</td>
+              <td class={['number', { moved: slot.moved > 0 }]}>{formatCount(slot.moved)}</td>
+              <td class={['number', { ask: slot.ask > 0 }]}>{formatCount(slot.ask)}</td>
+              <td class={['number', { errors: slot.errors > 0 }]}>{formatCount(slot.errors)}</td>
             </tr>
           {/each}
         </tbody>

@@ -29,8 +29,7 @@
 <!-- The surrounding list box handles the keys (WAI-ARIA, "listbox"). -->
 <!-- svelte-ignore a11y_click_events_have_key_events -->
 <div
-  class="item"
-  class:brief
+  class={['item', { brief }]}
   role="option"
   tabindex="-1"
   aria-selected={selected}

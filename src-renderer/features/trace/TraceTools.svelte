@@ -66,7 +66,7 @@
   {#if view.mode !== 'clients'}
     <p class="counters" data-testid="trace-counters">
       {#each ['commands', 'moved', 'ask', 'errors'] as const as name (name)}
-        <span class={name} class:zero={counters[name] === 0}>
+        <span class={[name, { zero: counters[name] === 0 }]}>
           <b>{formatCount(counters[name])}</b>
           {#if name === 'moved' || name === 'ask'}<Term term={name} text={text.counters[name]} />{:else}{text.counters[
               name

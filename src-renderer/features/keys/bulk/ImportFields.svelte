@@ -32,7 +32,9 @@
         </span>
       </label>
       {#if file.madeAtMs !== undefined}
-        {@const madeAt = `${new Date(file.madeAtMs).toLocaleDateString('sv')} ${formatClock(file.madeAtMs).slice(0, 5)}`}
+        {const madeAt = $derived(
+          `${new Date(file.madeAtMs).toLocaleDateString('sv')} ${formatClock(file.madeAtMs).slice(0, 5)}`,
+        )}
         <label class="check">
           <input type="radio" name={id} value={true} data-testid="bulk-restart" bind:group={restartsExpiries} /><span>
             <strong>{text.restartExpiries}</strong><br />{text.restartHint(madeAt)}

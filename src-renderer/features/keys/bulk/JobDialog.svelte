@@ -140,8 +140,7 @@
       {:else}
         <button
           type="submit"
-          class="button primary"
-          class:danger={isGrave}
+          class={['button primary', { danger: isGrave }]}
           data-testid="bulk-start"
           disabled={!mayStart}
         >

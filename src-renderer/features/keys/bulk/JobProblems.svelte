@@ -47,7 +47,7 @@
             <td class="truncate">
               {#if node !== undefined}<NodeTag {node} />{/if}
             </td>
-            <td class:bad={outcome !== 'skipped'}>{text.outcomes[outcome]}</td>
+            <td class={{ bad: outcome !== 'skipped' }}>{text.outcomes[outcome]}</td>
             <td>{i18n.messages.render(reason)}</td>
           </tr>
         {/each}

@@ -17,8 +17,10 @@
   {#each OUTCOMES as outcome (outcome)}
     <td
       data-testid="bulk-{outcome}"
-      class:text-faint={tally[outcome] === 0}
-      class:bad={tally[outcome] > 0 && (outcome === 'failed' || outcome === 'unknown')}
+      class={{
+        'text-faint': tally[outcome] === 0,
+        bad: tally[outcome] > 0 && (outcome === 'failed' || outcome === 'unknown'),
+      }}
     >
       {formatCount(tally[outcome])}
     </td>
@@ -42,8 +44,7 @@
         {@render counts(row)}
         {#if showsLeft}<td
             data-testid="bulk-left"
-            class:text-faint={!row.leftCount}
-            class:bad={(row.leftCount ?? 0) > 0}
+            class={{ 'text-faint': !row.leftCount, bad: (row.leftCount ?? 0) > 0 }}
           >
             {row.leftCount === undefined ? text.notChecked : formatCount(row.leftCount)}
           </td>{/if}

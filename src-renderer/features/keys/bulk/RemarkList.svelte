@@ -9,7 +9,7 @@
 
 <ul data-testid={testId}>
   {#each remarks as { text, node, detail, keys = [], isGap }, at (at)}
-    <li class:gap={isGap}>
+    <li class={{ gap: isGap }}>
       {#if node !== undefined}<NodeTag {node} /> ·{/if}
       {i18n.messages.render(text)}
       {#if detail !== undefined}<span class="detail">{i18n.messages.render(detail)}</span>{/if}

@@ -32,7 +32,7 @@
 
 <div data-testid="bulk-memory">
   {#each limited.slice(0, MAX_SHOWN) as { node, freeBytes, policy, evicts }, at (at)}
-    <p class:text-warn={evicts}>
+    <p class={{ 'text-warn': evicts }}>
       <NodeTag {node} /> · {text.memoryFree(formatBytes(freeBytes), policy)}
       {evicts ? text.memoryEvicts : text.memoryRefuses}
     </p>

@@ -43,8 +43,7 @@
     {#if draft.isBusy}<JobProgress label={text.results} share={sentCount / report.commandCount} />{/if}
     <p
       role="status"
-      class="text-strong"
-      class:text-warn={report.state === 'ended' && !isClean}
+      class={['text-strong', { 'text-warn': report.state === 'ended' && !isClean }]}
       data-testid="commands-summary"
       data-state={report.state}
     >
@@ -57,7 +56,7 @@
               {node}
             />{/if}
         </div>
-        <div class="mono reply" class:text-bad={outcome !== 'ok'}>
+        <div class={['mono reply', { 'text-bad': outcome !== 'ok' }]}>
           {#if outcome === 'unknown' || outcome === 'unsent'}{text.outcomes[outcome]}{i18n.messages.app
               .colon}{/if}{reply}
         </div>

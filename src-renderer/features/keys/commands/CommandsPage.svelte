@@ -217,7 +217,7 @@
           />
         </label>
       {/each}
-      <p class="route text-small" class:text-bad={scriptNote?.isBad} data-testid="commands-route">
+      <p class={['route text-small', { 'text-bad': scriptNote?.isBad }]} data-testid="commands-route">
         {scriptNote?.text ?? '\u00a0'}
       </p>
     </div>
@@ -232,7 +232,7 @@
   <div class="foot text-small"><DestinationLine {destination} verb={connection.readOnly ? 'reads' : 'writes'} /></div>
 </div>
 {#if toConfirm !== undefined}
-  {@const plan = toConfirm}
+  {const plan = $derived(toConfirm)}
   <ConfirmDialog
     title={text.confirmTitle}
     lead={text.confirmLead(formatCount(plan.writeCount), formatCount(plan.commandCount))}

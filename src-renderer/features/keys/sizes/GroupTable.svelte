@@ -72,7 +72,7 @@
   onsave={() => sizes.save(connectionId, table)}
 >
   {#each rows as { name, filter, label, sign, keyCounts, sizesBytes }, at (at)}
-    {@const [keyCount, sizeBytes] = [sum(keyCounts), sum(sizesBytes)] as const}
+    {const [keyCount, sizeBytes] = $derived([sum(keyCounts), sum(sizesBytes)] as const)}
     <tr>
       <td class="name">
         {#if name === undefined}<em>{label}</em>{:else}<NameLink

@@ -32,7 +32,7 @@
 >
   {#snippet notes()}<GapNote gaps={histograms.gaps} />{/snippet}
   {#each histograms.types as { type, buckets } (type)}
-    {@const allCount = buckets.reduce((sum, { keyCount }) => sum + keyCount, 0)}
+    {const allCount = $derived(buckets.reduce((sum, { keyCount }) => sum + keyCount, 0))}
     {#each buckets as { least, keyCount } (least)}
       <tr>
         <td>{type}</td>

@@ -41,7 +41,7 @@
   {...snippets}
 >
   {#each keys as { name, isCut, type, sizeBytes, length, frequency, slot, node }, at (at)}
-    {@const figure = table === 'hottest' ? frequency : length}
+    {const figure = $derived(table === 'hottest' ? frequency : length)}
     <tr>
       <td class="name"><NameLink {name} {isCut} onclick={() => app.keys.show(name)} /></td>
       <td>{type}</td>

@@ -16,7 +16,7 @@
 
 <SurveyFrame {connection} hasMenu>
   {#snippet children(report)}
-    {@const counted = shownAt === ALL ? [...report.shards.keys()] : [shownAt]}
+    {const counted = $derived(shownAt === ALL ? [...report.shards.keys()] : [shownAt])}
     {#if report.shards.length > 1}
       <label class="flex-row">
         <span class="field-label">{text.whose}</span>

@@ -54,9 +54,9 @@
     <StartButton label={app.messages.sizes.start} {isRunning} isValid={rdbFiles.path.trim() !== ''} testId="rdb" />
   {/snippet}
   {#if survey !== undefined}
-    {@const { state, report, failure, doneShare, choices } = survey}
+    {const { state, report, failure, doneShare, choices } = $derived(survey)}
     <div class="stack-1 wrap-anywhere">
-      <p role="status" data-testid="rdb-summary" data-state={state} class:text-bad={state === 'failed'}>
+      <p role="status" data-testid="rdb-summary" data-state={state} class={{ 'text-bad': state === 'failed' }}>
         <strong>{text.states[state]}</strong>
         {#if failure !== undefined}{app.messages.render(failure)}{/if}
         {#if report !== undefined}{text.totals(formatCount(report.keyCount), formatBytes(report.sizeBytes))}{/if}

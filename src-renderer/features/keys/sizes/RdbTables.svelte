@@ -35,7 +35,7 @@
     onsave={() => app.rdbFiles.save(table)}
   >
     {#each rows as { name, label, sign = '', keyCount, sizeBytes }, at (at)}
-      {@const share = sizeBytes / report.sizeBytes}
+      {const share = $derived(sizeBytes / report.sizeBytes)}
       <tr>
         <td class="name">
           {#if name === undefined}{label}{:else}<NameLink {name} />{/if}
@@ -64,7 +64,7 @@
     onsave={() => app.rdbFiles.save(table)}
   >
     {#each report[table] as { name, isCut, type, sizeBytes = 0, length, frequency, slot }, at (at)}
-      {@const figure = table === 'hottest' ? frequency : length}
+      {const figure = $derived(table === 'hottest' ? frequency : length)}
       <tr>
         <td class="name"><NameLink {name} {isCut} /></td>
         <td>{type}</td>

@@ -58,8 +58,8 @@
 
 <SurveyFrame {connection} extra={histograms || tracked.value ? withoutScan : undefined}>
   {#snippet children(report)}
-    {@const uncounted = report.shards.filter(({ limits }) => limits?.countsUses === false)}
-    {@const emptyText = report.keyCount === 0 ? text.nothing : undefined}
+    {const uncounted = $derived(report.shards.filter(({ limits }) => limits?.countsUses === false))}
+    {const emptyText = $derived(report.keyCount === 0 ? text.nothing : undefined)}
     <div class="cards">
       <KeyTable {connectionId} table="biggest" keys={report.biggest} {isCluster} {emptyText} />
       <KeyTable

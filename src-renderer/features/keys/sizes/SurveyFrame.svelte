@@ -97,10 +97,10 @@
   {#if report !== undefined}
     <div class="stack-1 wrap-anywhere">
       <p data-testid="sizes-summary" data-state={report.state}>
-        <strong role="status" class:warn={!isRunning && !isWhole}>
+        <strong role="status" class={{ warn: !isRunning && !isWhole }}>
           {report.state === 'done' && !isWhole ? text.incomplete : text.states[report.state]}
         </strong>
-        <span class:warn={report.choices.oneIn > 1}>{totalsOf(report)}</span>
+        <span class={{ warn: report.choices.oneIn > 1 }}>{totalsOf(report)}</span>
         <span class="faint">{text.began(formatClock(report.startedAtMs).slice(0, 8))}</span>
       </p>
       <WalkStrip progress={report.progress} />

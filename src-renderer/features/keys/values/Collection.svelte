@@ -35,7 +35,7 @@
   <MemberDetail {open} {place} {isReadOnly} onmove={(to) => (chosen = to)} onback={back} />
 {/if}
 <!-- It is only hidden, so that it is still on its page when the user comes back. -->
-<div class="members" class:away={place !== undefined}>
+<div class={['members', { away: place !== undefined }]}>
   {#if type === 'stream'}
     <div class="value-bar switch">
       <div class="segmented">

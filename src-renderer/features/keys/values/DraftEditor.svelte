@@ -113,7 +113,7 @@
 </script>
 
 {#if draft}
-  {@const format = `${draft.form.isGzip ? 'gzip › ' : ''}${words.formats[draft.form.as]}`}
+  {const format = $derived(`${draft.form.isGzip ? 'gzip › ' : ''}${words.formats[draft.form.as]}`)}
   <div class="value-bar">
     <strong class="rest truncate">
       {isViewed ? format : words.draft(format)}

@@ -79,8 +79,7 @@
       <button type="button" class="button" disabled={isHeld} onclick={dismiss}>{i18n.messages.app.cancel}</button>
       <button
         type="submit"
-        class="button primary"
-        class:danger={isGrave}
+        class={['button primary', { danger: isGrave }]}
         disabled={isBusy || !isReady}
         data-testid="value-dialog-submit"
       >

@@ -41,7 +41,7 @@
 
 {#if latest.failure}<div class="value-failure"><Failure failure={latest.failure} /></div>{/if}
 {#if latest.value}
-  {@const { consumers, consumerCount, pending, next } = latest.value}
+  {const { consumers, consumerCount, pending, next } = $derived(latest.value)}
   <h3 class="eyebrow truncate">{words.consumers}{i18n.messages.app.colon}<bdi>{group}</bdi></h3>
   {#if consumers.length > 0}
     <DataTable sticky fixed nowrap padding="0 4px 0 12px" class="value-table" aria-label={words.consumers}>

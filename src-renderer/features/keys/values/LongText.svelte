@@ -9,14 +9,15 @@
 <!-- The keyboard can scroll only what takes the focus. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div
-  class="value-scroll text mono"
-  class:unwrapped={!isWrapped}
+  class={['value-scroll text mono', { unwrapped: !isWrapped }]}
   role="region"
   aria-label={label}
   tabindex="0"
   data-testid="value-text"
 >
-  {#each textBlocks(text) as block, at (at)}<div class:later={at > 0}>{block}</div>{:else}<span class="value-faint">
+  {#each textBlocks(text) as block, at (at)}<div class={{ later: at > 0 }}>{block}</div>{:else}<span
+      class="value-faint"
+    >
       {i18n.messages.values.empty}
     </span>{/each}
 </div>

@@ -54,7 +54,7 @@
     </button>
     <strong class="rest truncate mono"><bdi>{label}</bdi></strong>
     {#if opened && place.type !== 'array' && place.type !== 'vectorset'}
-      {@const isLocked = isReadOnly || open.draft !== undefined}
+      {const isLocked = $derived(isReadOnly || open.draft !== undefined)}
       {#if opened.score !== undefined}
         <button
           type="button"
@@ -119,7 +119,7 @@
 {#if asked?.what === 'remove' && place.type !== 'array' && place.type !== 'vectorset'}
   <RemoveMemberDialog {open} {place} seen={asked.seen} ondone={onback} onclose={close} />
 {:else if asked?.what === 'score' && place.type === 'zset'}
-  {@const seenScore = asked.seen.score ?? ''}
+  {const seenScore = $derived(asked.seen.score ?? '')}
   <EditDialog
     key={open.address.key}
     title={words.setScore}

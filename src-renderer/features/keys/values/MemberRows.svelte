@@ -124,8 +124,8 @@
   </thead>
   <tbody>
     {#each rows as row, at (at)}
-      {@const { place, label, preview, sizeBytes, ttlMs, position } = row}
-      {@const whyNot = place === undefined ? words.tooLongToOpen : edit.current && words.finishDraft}
+      {const { place, label, preview, sizeBytes, ttlMs, position } = $derived(row)}
+      {const whyNot = $derived(place === undefined ? words.tooLongToOpen : edit.current && words.finishDraft)}
       <tr data-testid="member-row" onclick={(event) => openRow(event, row)}>
         <td
           class="mono"

@@ -85,7 +85,7 @@
 <section class="panel" aria-label={words.panel} data-testid="value-panel" aria-busy={open.head.isLoading}>
   <KeyHeadBar {open} {connection} />
   {#if download.progress}
-    {@const { name: savedName, doneBytes, sizeBytes } = download.progress}
+    {const { name: savedName, doneBytes, sizeBytes } = $derived(download.progress)}
     <div class="value-bar saving" data-testid="value-saving">
       <span class="rest truncate">{words.saving} <bdi class="mono">{savedName}</bdi></span>
       <JobProgress label={words.saving} share={doneBytes / Math.max(1, sizeBytes)} widthPx={70} />

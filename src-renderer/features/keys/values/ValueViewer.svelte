@@ -152,11 +152,11 @@
         label={opened.partCount > 1 ? words.copyPart : words.copyValue}
       />{/if}
     {#if opened.storedBase64 !== undefined}
-      {@const {
+      {const {
         storedBase64,
         formats: [shownAs],
         partCount,
-      } = opened}
+      } = $derived(opened)}
       <CopyButton
         text={() => textOf(storedBase64)}
         label={shownAs === 'text' && partCount > 1 ? words.copyPart : words.copyStored}
@@ -191,7 +191,7 @@
       {words.notDecoded(i18n.messages.render(opened.problem))}
     </p>{/if}
   {#if opened.bits}
-    {@const { first, last, setCount, totalCount } = opened.bits}
+    {const { first, last, setCount, totalCount } = $derived(opened.bits)}
     <p class="value-bar value-faint" data-testid="value-summary">
       {#if opened.partCount > 1 && totalCount !== undefined}{words.bitsInAll(formatCount(totalCount))}{/if}
       {words.bitsSet(formatCount(first), formatCount(last), formatCount(setCount))}

@@ -32,9 +32,9 @@
 {#if element.value === null}
   <p class="value-note" role="status">{words.memberGone}</p>
 {:else if element.value}
-  {@const { components, neighbours } = element.value}
-  {@const dimensionCount = open.head.value?.vectors?.dimensionCount ?? components.length}
-  {@const attributeText = attributes.value?.text ?? words.none}
+  {const { components, neighbours } = $derived(element.value)}
+  {const dimensionCount = $derived(open.head.value?.vectors?.dimensionCount ?? components.length)}
+  {const attributeText = $derived(attributes.value?.text ?? words.none)}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="value-scroll" role="region" aria-label={words.value} tabindex="0" data-testid="vector-detail">
     <div class="value-bar">

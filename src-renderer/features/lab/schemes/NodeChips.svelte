@@ -15,7 +15,7 @@
 
 <div class="nodes flex-row flex-wrap" role="group" aria-label={text.label}>
   {#each nodes as { id, weight } (id)}
-    {@const letter = nodeLetter(id)}
+    {const letter = $derived(nodeLetter(id))}
     <span class="chip">
       <ShardBadge {letter} colorIndex={id} />
       <select

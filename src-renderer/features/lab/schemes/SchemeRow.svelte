@@ -70,15 +70,17 @@
   <dl>
     <div>
       <dt>{text.fullest}</dt>
-      <dd data-testid="imbalance" class:bad={after.imbalance > TOLERANCE}>×{after.imbalance.toFixed(2)}</dd>
+      <dd data-testid="imbalance" class={{ bad: after.imbalance > TOLERANCE }}>×{after.imbalance.toFixed(2)}</dd>
     </div>
     <div>
       <dt>{text.moved}</dt>
-      <dd data-testid="moved" class:bad={movedCount > TOLERANCE * comparison.leastMovedCount}>{share(movedCount)}</dd>
+      <dd data-testid="moved" class={{ bad: movedCount > TOLERANCE * comparison.leastMovedCount }}>
+        {share(movedCount)}
+      </dd>
     </div>
     <div>
       <dt>{text.missed}</dt>
-      <dd data-testid="missed" class:bad={missCount > 0}>{share(missCount)}</dd>
+      <dd data-testid="missed" class={{ bad: missCount > 0 }}>{share(missCount)}</dd>
       {#if redirectCount > 0}<dd class="more">{formatCount(redirectCount)} MOVED</dd>{/if}
     </div>
   </dl>

@@ -101,14 +101,14 @@
     <EmptyState icon="list" title={emptyTitle} hint={emptyHint} />
   {/if}
   {#if chosen !== undefined}
-    {@const { row, words } = chosen}
+    {const { row, words } = $derived(chosen)}
     <div class="detail" data-testid="line-detail">
       <div class="facts">
         {#if row.kind !== 'dropped'}
           <span class="mono">{formatClock(row.atMs)}</span>
           <NodeTag node={row.node} />
         {/if}
-        {#if row.kind === 'heard'}<span class:warn={row.isCut}>
+        {#if row.kind === 'heard'}<span class={{ warn: row.isCut }}>
             {row.isCut ? text.cut(formatBytes(row.sizeBytes)) : formatBytes(row.sizeBytes)}
           </span>{/if}
         <button

@@ -101,7 +101,7 @@
               {(row.kind === 'heard' ? row.source : row.names.join(' ')).slice(0, SHOWN_CHARS)}
             </span>
           {/if}
-          <span class="text truncate" class:mono={row.kind === 'heard'}>{wordsOf(row).slice(0, SHOWN_CHARS)}</span>
+          <span class={['text truncate', { mono: row.kind === 'heard' }]}>{wordsOf(row).slice(0, SHOWN_CHARS)}</span>
         </div>
       {/each}
     </div>

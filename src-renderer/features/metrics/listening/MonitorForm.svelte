@@ -81,8 +81,7 @@
     </label>
     <button
       type="submit"
-      class="button last"
-      class:primary={!isRunning}
+      class={['button last', { primary: !isRunning }]}
       data-testid={isRunning ? 'monitor-stop' : 'monitor-start'}
       disabled={!isRunning && (chosen.length === 0 || whyNot !== undefined)}
     >
@@ -90,7 +89,7 @@
     </button>
   </div>
   {#if whyNot !== undefined}<p class="hint" data-testid="monitor-barred">{i18n.messages.render(whyNot)}</p>{/if}
-  {#if news !== undefined}<p class="hint" class:warn={isRunning} data-testid="monitor-state" data-state={news.state}>
+  {#if news !== undefined}<p class={['hint', { warn: isRunning }]} data-testid="monitor-state" data-state={news.state}>
       {news.state === 'running' ? text.left(formatSeconds(news.leftS)) : text.ends[news.state]}
     </p>{/if}
   <div class="across">
@@ -111,7 +110,7 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <ul aria-label={text.nodes} tabindex={isRunning ? 0 : undefined}>
     {#each isRunning ? news!.nodes.map(({ node }) => node) : nodes as node (node.nodeId)}
-      {@const status = statuses.get(node.nodeId)}
+      {const status = $derived(statuses.get(node.nodeId))}
       <li data-testid="monitor-node-{node.port}" data-state={status?.state}>
         {#if isRunning}
           <NodeTag {node} />

@@ -29,7 +29,7 @@
 <Dialog {title} {lead} testId="fault-dialog" onclose={() => app.layout.closeDialog()}>
   <form class="form-stack" onsubmit={submit}>
     {@render children()}
-    <p role="status" class:problem={typeof fault === 'string'} data-testid="fault-sentence">
+    <p role="status" class={{ problem: typeof fault === 'string' }} data-testid="fault-sentence">
       {typeof fault === 'string' ? fault : faultText(fault, app.messages)}
     </p>
     <footer class="button-row">

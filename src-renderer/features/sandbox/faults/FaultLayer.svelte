@@ -60,7 +60,7 @@
 {#if sandbox !== undefined}
   <svg role="group" aria-label={text.label} data-testid="fault-layer">
     {#each wanted as port (port)}
-      {@const box = places.get(port)}
+      {const box = $derived(places.get(port))}
       {#if box}<rect
           class="wanted"
           role="img"
@@ -80,11 +80,10 @@
     {/if}
     {#if lines.length > 0}<LinkLines {lines} boxes={[...places.values()]} {disc} />{/if}
     {#each marks as [port, own] (port)}
-      {@const box = places.get(port)}
+      {const box = $derived(places.get(port))}
       {#each box === undefined ? [] : own as mark, index (mark)}
         <g
-          class="mark"
-          class:cut={mark === 'cut'}
+          class={['mark', { cut: mark === 'cut' }]}
           role="img"
           aria-label="{port}{app.messages.app.colon}{text.has[mark]}"
           data-testid="fault-{mark}-{port}"

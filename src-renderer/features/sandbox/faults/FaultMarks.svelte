@@ -10,8 +10,8 @@
 </script>
 
 {#each marks as mark (mark)}
-  {@const label = i18n.messages.faults.has[mark]}
-  <span class:cut={mark === 'cut'} role="img" aria-label={label} title={label} data-testid="fault-{mark}-{port}">
+  {const label = $derived(i18n.messages.faults.has[mark])}
+  <span class={{ cut: mark === 'cut' }} role="img" aria-label={label} title={label} data-testid="fault-{mark}-{port}">
     <Icon name={FAULT_ICONS[mark]} size={14} />
   </span>
 {/each}

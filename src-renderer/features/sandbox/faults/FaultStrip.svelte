@@ -23,7 +23,7 @@
   <div data-testid="fault-strip">
     <ul aria-label={app.messages.faults.label} aria-live="polite">
       {#each faults.slice(0, MAX_SHOWN) as fault, index (index)}
-        <li class="flex-row-tight" class:cut={fault.kind === 'cut'}>
+        <li class={['flex-row-tight', { cut: fault.kind === 'cut' }]}>
           <Icon name={FAULT_ICONS[fault.kind]} size={14} />{standingText(fault, app.messages)}
         </li>
       {/each}

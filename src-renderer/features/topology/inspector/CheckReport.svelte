@@ -17,7 +17,7 @@
   const isClean = $derived(report.findings.length === 0 && report.moved.length === 0 && report.astray.length === 0)
 </script>
 
-<div class="report stack-2" class:clean={isClean && !outdated} class:outdated role="status" data-testid="trib-report">
+<div class={['report stack-2', { clean: isClean && !outdated, outdated }]} role="status" data-testid="trib-report">
   <p class="text-small">
     {text.checkedAt(formatClock(atMs).slice(0, 8))}{outdated ? ' · ' : ''}{#if outdated}<strong>
         {text.outdated}

@@ -22,7 +22,7 @@
     <dt class="text-faint text-small" title={fact.title}>
       {#if fact.term === undefined}{fact.name}{:else}<Term term={fact.term} text={fact.name} />{/if}
     </dt>
-    <dd class:mono={fact.mono} class:bad={fact.bad}>
+    <dd class={{ mono: fact.mono, bad: fact.bad }}>
       {#if fact.valueTerm === undefined}{fact.value}{:else}<Term term={fact.valueTerm} text={fact.value} />{/if}
     </dd>
   {/each}

@@ -11,9 +11,9 @@
   const current = $derived(trials.step === undefined ? undefined : trials.of(app.connections.selectedId))
 </script>
 
-<ol data-testid="lessons" class:wide={isWide}>
+<ol data-testid="lessons" class={{ wide: isWide }}>
   {#each LESSONS as id, index (id)}
-    {@const { title, hint } = app.messages.lessons.names[id]}
+    {const { title, hint } = $derived(app.messages.lessons.names[id])}
     <li>
       <button
         type="button"

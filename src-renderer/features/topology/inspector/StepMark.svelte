@@ -9,7 +9,7 @@
 {#if isDone && !isNow}
   <span class="done" role="img" aria-label={i18n.messages.lessons.done}><Icon name="done" size={12} /></span>
 {:else}
-  <span class:now={isNow}>{number}</span>
+  <span class={{ now: isNow }}>{number}</span>
 {/if}
 
 <style>

@@ -53,12 +53,12 @@
       {#if change === undefined}
         <p class="text-soft" data-testid="slot-table">{text.tableUnchanged}</p>
       {:else}
-        {@const after = placeAt(change.after, topology)}
+        {const after = $derived(placeAt(change.after, topology))}
         <dl data-testid="slot-table">
           <dt class="text-faint text-small">{text.before}</dt>
           <dd class="flex-row-tight">
             {#if change.before === undefined}{text.notKnown}{:else}
-              {@const before = placeAt(change.before, topology)}
+              {const before = $derived(placeAt(change.before, topology))}
               <ShardBadge letter={before.letter} colorIndex={before.colorIndex} /><code>
                 {displayAddress(change.before)}
               </code>

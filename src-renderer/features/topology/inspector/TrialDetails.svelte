@@ -46,8 +46,7 @@
 </script>
 
 <div
-  class="stack"
-  class:tall={!app.layout.narrow}
+  class={['stack', { tall: !app.layout.narrow }]}
   data-testid="trial"
   data-trial={trial.id}
   data-done={doneCount}
@@ -56,12 +55,11 @@
   <p class="visually-hidden" role="status">{words[doneCount - 1]?.why} {words[doneCount]?.task ?? end}</p>
   <ol bind:this={list}>
     {#each trial.steps as step, index (index)}
-      {@const { task, why } = words[index]!}
-      {@const isNow = index === doneCount}
-      {@const isLatest = index === doneCount - 1}
+      {const { task, why } = $derived(words[index]!)}
+      {const isNow = $derived(index === doneCount)}
+      {const isLatest = $derived(index === doneCount - 1)}
       <li
-        class:now={isNow}
-        class:latest={isLatest}
+        class={{ now: isNow, latest: isLatest }}
         aria-current={isNow ? 'step' : undefined}
         data-testid="trial-step"
         data-step={step.id}

@@ -48,8 +48,7 @@
           />{/if}{/each}
       {#each ring.marks as mark (mark.nodeId)}
         <g
-          class="mark"
-          class:beyond={mark.isBeyond}
+          class={['mark', { beyond: mark.isBeyond }]}
           style:transform="translate({mark.at.x}px, {mark.at.y}px)"
           data-testid="backlog-mark"
           data-beyond={mark.isBeyond}

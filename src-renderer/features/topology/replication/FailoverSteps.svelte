@@ -53,7 +53,7 @@
     </p>{/if}
   <ol>
     {#each FAILOVER_STEPS as step, index (step)}
-      {@const actions = story?.actions[step] ?? []}
+      {const actions = $derived(story?.actions[step] ?? [])}
       <li class={stateOf(index)} data-testid="failover-{step}" data-state={stateOf(index)}>
         <b>
           <span class="mark">

@@ -97,10 +97,10 @@
   data-testid="replication-graph"
 >
   {#each rows as { group, tree, watch } (group.shard?.letter ?? '')}
-    {@const { shard, primary } = group}
+    {const { shard, primary } = $derived(group)}
     <section aria-label={text.tree(shard?.letter ?? '')} style:--shard={shardColor(shard?.colorIndex)}>
       {#if watch !== undefined}<WatchedBy group={watch} />{/if}
-      <div class="row" class:narrow={width < ROOMY_FROM}>
+      <div class={['row', { narrow: width < ROOMY_FROM }]}>
         {#if group.replicas.length > 0}
           <BacklogPicture
             {primary}
@@ -126,8 +126,9 @@
               </marker>
             </defs>
             {#each tree.edges as { replicaId, path } (replicaId)}
-              {@const state =
-                tree.cards.find(({ node }) => node.nodeId === replicaId)?.node.replication?.link?.state ?? 'connect'}
+              {const state = $derived(
+                tree.cards.find(({ node }) => node.nodeId === replicaId)?.node.replication?.link?.state ?? 'connect',
+              )}
               <path class="edge {state}" d={path} marker-end="url(#arrow-{shard?.letter ?? ''})" />
               {#if app.shownSandbox !== undefined}<path
                   class="reach"

@@ -37,8 +37,8 @@
     </thead>
     <tbody>
       {#each group.sentinels as sentinel (displayAddress(sentinel))}
-        {@const { opinion } = sentinel}
-        {@const look = opinionLook(opinion)}
+        {const { opinion } = $derived(sentinel)}
+        {const look = $derived(opinionLook(opinion))}
         <tr data-testid="sentinel-{sentinel.port}" data-opinion={look.word}>
           <th scope="row">
             <button type="button" class="mono" title={text.openTerminal} onclick={() => openTerminal(sentinel)}>
@@ -50,7 +50,7 @@
               <span class="state"><HealthMark tone={look.tone} shape={look.shape} />{text.noAnswer}</span>
             </td>
           {:else}
-            <td class="mono" class:differs={primary !== undefined && opinion.primary !== displayAddress(primary)}>
+            <td class={['mono', { differs: primary !== undefined && opinion.primary !== displayAddress(primary) }]}>
               {opinion.primary}
             </td>
             <td>

@@ -45,7 +45,7 @@
 
 <div class="scroll" aria-label={text.label} role="region" data-testid="sentinel-view">
   {#each groups as group (group.name)}
-    {@const trouble = group.isPartlyKnown ? undefined : troubleOf(group)}
+    {const trouble = $derived(group.isPartlyKnown ? undefined : troubleOf(group))}
     <section>
       <h3 class="text-large text-strong">{text.group(group.name, primaryOf(group))}</h3>
       <p>

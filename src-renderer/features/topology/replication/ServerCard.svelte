@@ -67,10 +67,7 @@
 
 <button
   type="button"
-  class:primary={isPrimary}
-  class:down={look.tone === 'bad'}
-  class:changed={change !== undefined}
-  class:asked={isAsked}
+  class={{ primary: isPrimary, down: look.tone === 'bad', changed: change !== undefined, asked: isAsked }}
   aria-pressed={app.selection.isNode(node.nodeId) || app.selection.hasPort(node.port)}
   title={node.reason === undefined ? app.messages.replication.offsetHint : app.messages.render(node.reason ?? '')}
   data-testid="node-{node.port}"
@@ -90,7 +87,7 @@
   <span class="health" data-testid="node-health-{node.port}" data-health={node.health} data-mark={mark}>
     <HealthMark {...look} />
   </span>
-  <span class="line truncate" class:warn={isApart || look.tone === 'warn'} class:bad={look.tone === 'bad'}>
+  <span class={['line truncate', { warn: isApart || look.tone === 'warn', bad: look.tone === 'bad' }]}>
     {[...(isApart || mark !== undefined ? [] : [role]), ...(state === undefined ? [] : [state])].join(' · ')}
   </span>
   <span class="line faint truncate">{facts}</span>

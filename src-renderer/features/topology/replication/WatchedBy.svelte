@@ -27,8 +27,8 @@
     {app.messages.replication.watchedBy(group.name)}
   </button>
   {#each group.sentinels as sentinel (displayAddress(sentinel))}
-    {@const look = opinionLook(sentinel.opinion)}
-    {@const { port } = sentinel}
+    {const look = $derived(opinionLook(sentinel.opinion))}
+    {const { port } = $derived(sentinel)}
     <button
       type="button"
       class="sentinel {look.tone}"
