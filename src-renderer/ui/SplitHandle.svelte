@@ -39,8 +39,6 @@
   }
 </script>
 
-<!-- A focusable separator is an interactive widget (WAI-ARIA, "window splitter"). -->
-<!-- svelte-ignore a11y_no_noninteractive_element_interactions, a11y_no_noninteractive_tabindex -->
 <div
   class={direction}
   role="separator"

@@ -119,10 +119,10 @@
         {/each}
       </div>
       {#if active?.terminalId !== undefined && answers !== undefined}
-        {const { terminalId, connectionId } = $derived(active)}
+        {const terminalId = $derived(active.terminalId)}
         <AnswersPanel
           {answers}
-          {connectionId}
+          connectionId={active.connectionId}
           onclose={() => {
             insights.closeAnswers(terminalId)
             terminals.focus()

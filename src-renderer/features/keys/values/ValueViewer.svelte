@@ -152,8 +152,8 @@
         label={opened.partCount > 1 ? words.copyPart : words.copyValue}
       />{/if}
     {#if opened.storedBase64 !== undefined}
+      {const storedBase64 = $derived(opened.storedBase64)}
       {const {
-        storedBase64,
         formats: [shownAs],
         partCount,
       } = $derived(opened)}
