@@ -70,7 +70,7 @@ describe.skipIf(
   afterAll(() => node?.stop())
 
   it('come through a pipe as they are', async () => {
-    const words = plainWords(SEED, 300)
+    const words = await plainWords(SEED, 300)
     const lines = words.flatMap((word, i) => [
       `SET ${word} ${words.at(-i)}`,
       `GET ${word}`,
@@ -89,7 +89,10 @@ describe.skipIf(
   }, 60_000)
 
   it('come through arguments as they are', async () => {
-    const words = [...plainWords(SEED + 1, 100), ...anyBytes(SEED + 1, 100).map((bytes) => bytes.replaceAll('\0', ''))]
+    const words = [
+      ...(await plainWords(SEED + 1, 100)),
+      ...(await anyBytes(SEED + 1, 100)).map((bytes) => bytes.replaceAll('\0', '')),
+    ]
     const script = join(node.folder, 'push.sh')
     const lists: Bytes[] = []
     for (const program of [REDIS_CLI, OUR_CLI]) {
@@ -106,7 +109,7 @@ describe.skipIf(
   })
 
   it('come through the prompt as they are', async () => {
-    const words = plainWords(SEED + 2, 400)
+    const words = (await plainWords(SEED + 2, 400))
       .filter((word) => !textFromBytes(word).includes('\ufffd'))
       .slice(0, 60)
     const t = terminal({ client: new ClusterClient({ seed: { host: '127.0.0.1', port: node.port }, mode: 'follow' }) })
@@ -121,7 +124,7 @@ describe.skipIf(
   it('come in lines without a protocol, and in rules for users, as they are', async () => {
     const ours = await startNode('slotscope', (await freePorts(1))[0]!, ['--save', ''])
     try {
-      const words = plainWords(SEED + 3, 200)
+      const words = await plainWords(SEED + 3, 200)
       const lines = [
         ...words.flatMap((word, i) => [
           `SET ${word} ${words.at(-i)}`,
@@ -159,7 +162,7 @@ describe.skipIf(isKindMissing(REFERENCE_KIND, 'configuration in any script'))(
 
     it('is read as redis-server reads it: passwords, users, folders, and the names of files', async () => {
       for (const draw of [1, 2, 3]) {
-        const [home, saved, password, user, log] = plainWords(SEED + 10 + draw, 5).map((word) =>
+        const [home, saved, password, user, log] = (await plainWords(SEED + 10 + draw, 5)).map((word) =>
           word.replaceAll('/', ''),
         )
         const data = Buffer.from(

@@ -104,15 +104,13 @@ const COMMON = [
   scripts,
 ]
 
-function drawn(templates: readonly (readonly string[])[], count: number): Command[] {
+async function drawn(templates: readonly (readonly string[])[], count: number): Promise<Command[]> {
   const command = fc.oneof(
     ...templates.map((group) => fc.oneof(...group.map((template) => sometimesWrong(commandOf(template, pools))))),
   )
-  const sound = fc
-    .sample(command, { numRuns: count, seed: SEED })
-    .filter(
-      (words) => !OF_A_CONNECTION.has(words[0]!) && !isUntold(words) && !isStraying(words) && !isReadOtherwise(words),
-    )
+  const sound = (await fc.sample(command, { numRuns: count, seed: SEED })).filter(
+    (words) => !OF_A_CONNECTION.has(words[0]!) && !isUntold(words) && !isStraying(words) && !isReadOtherwise(words),
+  )
   return sound.map((words, i) => words.map((word) => word.replaceAll('{k}', `{k${i % TAGS}}`)))
 }
 
@@ -127,7 +125,7 @@ describe.each(['redis-8', 'valkey-9'] as const)('embedded nodes and %s in one cl
       const ports = await freePorts(kinds.length)
       nodes = await Promise.all(kinds.map((one, i) => startNode(one, ports[i]!, ARGUMENTS)))
       await join(nodes)
-      const commands = drawn(kind === 'valkey-9' ? [...COMMON, newer] : COMMON, COMMANDS)
+      const commands = await drawn(kind === 'valkey-9' ? [...COMMON, newer] : COMMON, COMMANDS)
       const share = Math.ceil(commands.length / (PRIMARIES + 1))
       for (let round = 0; round <= PRIMARIES; round++) {
         await send(nodes, commands.slice(round * share, (round + 1) * share))

@@ -27,7 +27,7 @@ const CROWD = numbered(6000, (at) => `{crowd}:${at}`)
 const HASHES = numbered(200, (at) => `cart:${at}`)
 const SOON = numbered(100, (at) => `session:${at}`)
 const LATER = numbered(100, (at) => `token:${at}`)
-const ODD = [...new Set(['', 'a*[b]:1', 'a*[b]:2', 'axb:1', ...HOSTILE_CORPUS, ...anyBytes(5, 300)])]
+const ODD = [...new Set(['', 'a*[b]:1', 'a*[b]:2', 'axb:1', ...HOSTILE_CORPUS, ...(await anyBytes(5, 300))])]
 const ALL = [...USERS, ...CROWD, ...HASHES, ...SOON, ...LATER, ...ODD]
 const PAUSING: SearchLimits = { firstKeyCount: 1, mostKeyCount: 1e6, mostNameBytes: 1e9 }
 const KINDS = variants(['slotscope', 'redis-server', 'redis-8', 'valkey-9'], 'redis-8')

@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
 import type { FormatChoice, Shown } from '../../../src-main/keys/formats/format-data.ts'
 import { Formatter } from '../../../src-main/keys/formats/formatter.ts'
@@ -113,7 +113,7 @@ describe('bombs', { timeout: 120_000 }, () => {
 })
 
 describe('editing', () => {
-  it('any bytes come back the same from the page', () => {
+  it('any bytes come back the same from the page', async () => {
     const piece = fc.oneof(
       fc.constantFrom('\r\n', '\n', '\r', '\ufeff', '\u200b', '\u200d', '"', '\\', ' ', '键'),
       fc.string({ unit: 'binary', maxLength: 2 }),
@@ -122,7 +122,7 @@ describe('editing', () => {
       fc.uint8Array().map((each) => Buffer.from(each)),
       fc.array(piece).map((pieces) => Buffer.from(pieces.join(''))),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(bytes, (value) => {
         const { editable } = safePayload(plainView(wholeStretch(value), plainFormatOf(wholeStretch(value)), 0), true)
         // A text field turns each CR into LF.

@@ -125,7 +125,11 @@ describe.skipIf(isMissing('redis-server', 'drawn commands through a single endpo
           await Promise.all([ours, real].map((wire) => wire.exchange([...CLEAN, ['FLUSHALL'], ['SCRIPT', 'FLUSH']])))
           for (let count = 0; count < sequencesPerWeight * weights[at]!; count++)
             await compare(
-              fc.sample(command, { numRuns: SEQUENCE_LENGTH, seed: SEED + 100_000 * protocol + count, unbiased: true }),
+              await fc.sample(command, {
+                numRuns: SEQUENCE_LENGTH,
+                seed: SEED + 100_000 * protocol + count,
+                plugins: [fc.unbiased()],
+              }),
               ours,
               real,
               tally,

@@ -101,19 +101,19 @@ describe.skipIf(
     ['--quoted-json', '-3'],
   ]) {
     it(`for 700 commands with ${options.join(' ') || 'no option'}`, async () => {
-      await expectSameBytes([single], options, [...SERVER, ...REPLY_TYPES, ...generated(640)])
+      await expectSameBytes([single], options, [...SERVER, ...REPLY_TYPES, ...(await generated(640))])
     })
   }
 
   for (const options of [['-c'], ['-c', '--no-raw'], ['-c', '-3', '--no-raw']]) {
     it(`for 400 commands redirected through a cluster, with ${options.join(' ')}`, async () => {
-      await expectSameBytes(cluster, options, spread(generated(400)))
+      await expectSameBytes(cluster, options, spread(await generated(400)))
     })
   }
 })
 
 /** The same commands on every run: a draw from all data types, mistakes included. */
-function generated(count: number): Command[] {
+function generated(count: number): Promise<Command[]> {
   const templates = [
     ...strings,
     ...bitmaps,

@@ -33,13 +33,13 @@ const raw = fc
   .map((codes) => String.fromCharCode(...codes))
 
 /** Words of many scripts, and bytes that are no text at all; none needs quotes anywhere. The same seed gives the same words. */
-export function plainWords(seed: number, count: number): Bytes[] {
+export function plainWords(seed: number, count: number): Promise<Bytes[]> {
   const word = fc.oneof({ weight: 3, arbitrary: scripted }, raw).map((bytes) => `w${bytes.replace(SPECIAL, '')}`)
   return fc.sample(word, { seed, numRuns: count })
 }
 
 /** Any bytes, blanks, quotes and zeros included. */
-export function anyBytes(seed: number, count: number): Bytes[] {
+export function anyBytes(seed: number, count: number): Promise<Bytes[]> {
   const bytes = fc
     .array(fc.integer({ min: 0, max: 0xff }), { minLength: 1, maxLength: 12 })
     .map((codes) => String.fromCharCode(...codes))

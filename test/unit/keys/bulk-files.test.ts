@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import Papa from 'papaparse'
 import { describe, expect, it } from 'vitest'
 import { textFromBytes } from '../../../src-main/shared/text.ts'
@@ -32,7 +32,7 @@ async function read(file: string | Buffer, chunkBytes = 64 * 1024): Promise<stri
 }
 
 describe('a cell of CSV', () => {
-  it('gives back the same bytes, and has nothing at which a spreadsheet could begin a formula', () => {
+  it('gives back the same bytes, and has nothing at which a spreadsheet could begin a formula', async () => {
     const check = (bytes: string): void => {
       const [[cell, next], ...rest] = Papa.parse<string[]>(csvLine([{ bytes }, 'next']), {
         delimiter: ',',
@@ -42,8 +42,10 @@ describe('a cell of CSV', () => {
       expect(cell).toMatch(/^[\p{L}_{["][^;\t\r\n]*$/u)
     }
     HOSTILE_CORPUS.forEach(check)
-    fc.assert(fc.property(fc.uint8Array({ maxLength: 12 }), (bytes) => check(Buffer.from(bytes).toString('latin1'))))
-    fc.assert(fc.property(fc.string({ unit: fc.constantFrom(...'a1=;,"\'\\ x') }), check))
+    await fc.assert(
+      fc.property(fc.uint8Array({ maxLength: 12 }), (bytes) => check(Buffer.from(bytes).toString('latin1'))),
+    )
+    await fc.assert(fc.property(fc.string({ unit: fc.constantFrom(...'a1=;,"\'\\ x') }), check))
   })
 
   it.each(['=1+1', '007', 'TRUE', 'Wahr', 'MARCH1', 'Mon 1/2/2024', 'R$ 5', '上午10:00'])(

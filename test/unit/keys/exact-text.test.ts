@@ -21,10 +21,10 @@ describe('exact text', () => {
     expect(exactText(bytesFromText(text))).toBe(exact)
   })
 
-  it('reaches the page unchanged and comes back as the same bytes', () => {
+  it('reaches the page unchanged and comes back as the same bytes', async () => {
     const all = [
       ...HOSTILE_CORPUS,
-      ...anyBytes(3, 5000),
+      ...(await anyBytes(3, 5000)),
       ...Array.from({ length: 256 }, (_, byte) => String.fromCharCode(byte)),
       "'a'",
       ' "a"',

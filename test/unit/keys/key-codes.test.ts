@@ -1,11 +1,11 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { KeyCodes } from '../../../src-main/keys/bulk/key-codes.ts'
 
 describe('the codes of keys', () => {
-  it('answer as a Map does, for any bytes', () => {
+  it('answer as a Map does, for any bytes', async () => {
     const key = fc.string({ unit: fc.constantFrom('a', '\0', '\xff'), maxLength: 4 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(key, fc.integer()), { maxLength: 200 }), (writes) => {
         const [codes, map] = [new KeyCodes(), new Map<string, number>()]
         for (const [name, code] of writes) {

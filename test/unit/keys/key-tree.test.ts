@@ -34,11 +34,11 @@ function plainRows(
 }
 
 describe('sorted names', () => {
-  it('keep their order and ranks over many blocks, through additions and deletions', () => {
+  it('keep their order and ranks over many blocks, through additions and deletions', async () => {
     const names = new SortedNames()
-    const drawn = fc.sample(
+    const drawn = await fc.sample(
       fc.integer({ min: 0, max: 9000 }).map((number) => `\xff${number}`),
-      { seed: 1, numRuns: 12_000, unbiased: true },
+      { seed: 1, numRuns: 12_000, plugins: [fc.unbiased()] },
     )
     expect(drawn.filter((name) => names.add(name)).length).toBe(new Set(drawn).size)
     const isKept = (name: string): boolean => !/^\xff[234]/.test(name)
@@ -52,16 +52,16 @@ describe('sorted names', () => {
     expect([names.size, names.at(expected.length), names.at(-1)]).toEqual([expected.length, undefined, undefined])
   })
 
-  it('give back every byte of names of any length, also after many have come and gone', () => {
+  it('give back every byte of names of any length, also after many have come and gone', async () => {
     const nameOf = (number: number): string =>
       String.fromCharCode(number % 256, (number >> 8) % 256)
         .repeat(35_000)
         .slice(0, [0, 1, 2, 3, 17, 254, 255, 256, 257, 70_000][number % 10])
     const [names, plain] = [new SortedNames(), new Set<string>()]
-    for (const [number, isAdded] of fc.sample(fc.tuple(fc.nat(3000), fc.boolean()), {
+    for (const [number, isAdded] of await fc.sample(fc.tuple(fc.nat(3000), fc.boolean()), {
       seed: 2,
       numRuns: 12_000,
-      unbiased: true,
+      plugins: [fc.unbiased()],
     })) {
       const name = nameOf(number)
       if (isAdded) expect(names.add(name)).toBe(plain.size < plain.add(name).size)
@@ -95,7 +95,7 @@ describe('the tree of keys', () => {
 
   it('has the rows that the plain way gives, whatever is added, deleted, opened and closed', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.constantFrom(':', '::', 'a:'),
         fc.array(step, { maxLength: 60, size: 'max' }),
         async (separator, steps) => {

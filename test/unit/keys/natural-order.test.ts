@@ -22,9 +22,9 @@ it('counts digits as numbers, of any length', () => {
   expect(sorted.toReversed().sort(compareNaturally)).toEqual(sorted)
 })
 
-it('is a total order', () => {
+it('is a total order', async () => {
   const name = fc.array(fc.constantFrom('0', '0', '1', '9', '-', 'a'), { maxLength: 5 }).map((parts) => parts.join(''))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(name, { minLength: 20, maxLength: 40 }), (names) => {
       const sorted = names.toSorted(compareNaturally)
       return sorted.every((one, at) =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { keySlot } from '../../../src-main/shared/key-slot.ts'
 import { bytesFromText } from '../../../src-main/shared/text.ts'
@@ -13,8 +13,8 @@ describe('the walk through CRC16', () => {
     expect(walk.steps.at(-1)?.after).toBe(0x31c3)
   })
 
-  it('goes byte by byte from 0 to the checksum, over the tag alone where there is one', () => {
-    fc.assert(
+  it('goes byte by byte from 0 to the checksum, over the tag alone where there is one', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 60 }).map(bytesFromText), (key) => {
         const { steps, crc16, slot, hashedBytes } = crcWalk(key)
         expect(slot).toBe(keySlot(key))

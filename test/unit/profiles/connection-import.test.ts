@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { zipSync } from 'fflate'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { acceptProfile, reviewOf } from '../../../src-main/profiles/acceptance.ts'
@@ -229,7 +229,7 @@ describe('a file', () => {
   it('with any damage is read or refused with a reason', async () => {
     const files = [zip, ...['redisinsight.json', 'another-rdm.json', 'tiny-rdm.yaml', 'urls.txt'].map(fixture)]
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...files), fc.nat(), fc.nat(127), async (file, at, byte) => {
+      fc.property(fc.constantFrom(...files), fc.nat(), fc.nat(127), async (file, at, byte) => {
         const outcome = await prepare(file.with(at % file.length, byte)).catch((error: unknown) => error)
         expect(outcome instanceof AppError || 'preview' in (outcome as object)).toBe(true)
       }),

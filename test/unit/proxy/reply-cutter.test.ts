@@ -38,8 +38,8 @@ function cut(stream: string, chunkBytes: number): string[] {
   return replies
 }
 
-it('cuts any replies apart, however the bytes arrive', () => {
-  fc.assert(
+it('cuts any replies apart, however the bytes arrive', async () => {
+  await fc.assert(
     fc.property(
       fc.array(value, { maxLength: 5 }),
       fc.integer({ min: 1, max: 40 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { ReplyDecoder, ReplyProtocolError } from '../../../src-main/resp/reply-decoder.ts'
 import type { RespValue } from '../../../src-main/resp/reply-value.ts'
@@ -80,8 +80,8 @@ describe('reply decoder', () => {
     expect(() => decode(text)).toThrow(ReplyProtocolError)
   })
 
-  it('never hangs or crashes on noise: it waits for more or refuses', () => {
-    fc.assert(
+  it('never hangs or crashes on noise: it waits for more or refuses', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
         try {
           decode(Buffer.from(bytes).toString('latin1'), 7)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { ProtocolError, RequestDecoder, UNAUTHENTICATED_LIMITS } from '../../../src-main/resp/request-decoder.ts'
 
@@ -23,8 +23,8 @@ const bytes = fc.string({
 })
 
 describe('RequestDecoder', () => {
-  it('finds the same requests whole and byte by byte', () => {
-    fc.assert(
+  it('finds the same requests whole and byte by byte', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.array(bytes, { minLength: 1, maxLength: 6 }), { maxLength: 6 }),
         fc.integer({ min: 1, max: 700 }),
@@ -38,8 +38,8 @@ describe('RequestDecoder', () => {
     )
   })
 
-  it('keeps nothing of chunks that are only lent to it', () => {
-    fc.assert(
+  it('keeps nothing of chunks that are only lent to it', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.array(bytes, { minLength: 1, maxLength: 6 }), { maxLength: 6 }),
         fc.integer({ min: 1, max: 700 }),

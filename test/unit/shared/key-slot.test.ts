@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { crc16, keySlot } from '../../../src-main/shared/key-slot.ts'
 
@@ -22,8 +22,8 @@ describe('crc16', () => {
     expect(crc16('123456789')).toBe(0x31c3)
   })
 
-  it('is the sum that its definition gives, of any part of any bytes', () => {
-    fc.assert(
+  it('is the sum that its definition gives, of any part of any bytes', async () => {
+    await fc.assert(
       fc.property(bytes, bytes, bytes, (before, text, after) => {
         expect(crc16(before + text + after, before.length, before.length + text.length)).toBe(crc16ByBits(text))
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { slotCommand } from '../../../src-main/cli/slot.ts'
 import { keySlot } from '../../../src-main/shared/key-slot.ts'
@@ -28,8 +28,8 @@ describe('a key as people type it', () => {
     ['ü', '\xc3\xbc'],
   ])('%s', (typed, key) => expect(keyFromTyped(typed)).toBe(key))
 
-  it('comes back from every key, and a terminal reads what stands in quotes alike', () => {
-    fc.assert(
+  it('comes back from every key, and a terminal reads what stands in quotes alike', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 12 }), (bytes) => {
         const key = Buffer.from(bytes).toString('latin1')
         const typed = typedFromKey(key)

@@ -124,8 +124,8 @@ export function makeLongJumps(): LongJumps {
       const given = {
         tag,
         table: api.__indirect_function_table,
-        save: api.stackSave,
-        restore: api.stackRestore,
+        save: api.emscripten_stack_get_current,
+        restore: api._emscripten_stack_restore,
         threw: api.setThrew,
       }
       ;(place as WebAssembly.Table).set(0, new WebAssembly.Instance(AFTER_LUA, { h: given }).exports.invoke)

@@ -8,7 +8,7 @@ let compiled: WebAssembly.Module | undefined
 
 /**
  * Lua 5.1 as a WebAssembly module. Compiled at this thread's first script and then kept. The build puts the file beside its chunks; when run
- * from source, it comes from the package.
+ * from source, it comes from the package. Its version is exact, because a patch release may rename the module's exports.
  */
 export function luaModule(): WebAssembly.Module {
   compiled ??= new WebAssembly.Module(readFileSync(luaBinaryPath()))

@@ -8,8 +8,8 @@ export interface LuaExports {
   readonly __indirect_function_table: WebAssembly.Table
   __wasm_call_ctors(): void
   emscripten_stack_init(): void
-  stackSave(): Pointer
-  stackRestore(pointer: Pointer): void
+  emscripten_stack_get_current(): Pointer
+  _emscripten_stack_restore(pointer: Pointer): void
   setThrew(threw: number, value: number): void
   malloc(sizeBytes: number): Pointer
   free(pointer: Pointer): void

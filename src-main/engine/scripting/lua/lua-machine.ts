@@ -279,8 +279,6 @@ export class LuaMachine {
     const refused = (): number => -1
     const given = {
       ...longJumps,
-      emscripten_memcpy_js: (to: number, from: number, size: number) =>
-        void this.bytes.copyWithin(to, from, from + size),
       emscripten_resize_heap: (sizeBytes: number) => this.grow(sizeBytes >>> 0),
       emscripten_date_now: () => 0,
       exit: (): never => {

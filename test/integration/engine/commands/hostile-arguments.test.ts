@@ -154,9 +154,10 @@ describe.each(MODES)('hostile arguments to $mode', ({ options, hasItself }) => {
     .flatMap(withSubcommands)
     .filter((target) => !LEFT_OUT.has(target.path.join('|')) && hasItself(target))) {
     it(`are answered by ${spec.path.join(' ').toUpperCase()}`, async () => {
-      const requests = fc
-        .sample(argumentsOf(spec), { numRuns: byTier(50, 150), seed: 7 })
-        .map((args) => [...spec.path, ...args])
+      const requests = (await fc.sample(argumentsOf(spec), { numRuns: byTier(50, 150), seed: 7 })).map((args) => [
+        ...spec.path,
+        ...args,
+      ])
       // In a transaction nothing blocks.
       const replies = await wire.exchange([['FLUSHALL'], ...FILLED, ['MULTI'], ...requests, ['EXEC'], ['PING']])
       expect(replies.at(-1)).toBe('+PONG\r\n')

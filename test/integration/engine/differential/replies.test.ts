@@ -170,11 +170,11 @@ async function expectEqualReplies(
     return expectSameAnswers(wires, clean, commands.map(withoutTie))
   }
   try {
-    await fc.assert(fc.asyncProperty(sequence, compare), {
+    await fc.assert(fc.property(sequence, compare), {
       numRuns: runs,
       seed: SEED,
       endOnFailure: false,
-      interruptAfterTimeLimit: 100_000,
+      plugins: [fc.interruptAfterTimeLimit(100_000)],
     })
     expect(compared, 'sequences compared within the time limit').toBeGreaterThanOrEqual(Math.min(runs, MIN_SEQUENCES))
   } finally {

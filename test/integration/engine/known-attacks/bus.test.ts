@@ -1,6 +1,6 @@
 import { connect, type Socket } from 'node:net'
 import { once } from 'node:events'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { u16, u32 } from '../../../../src-main/engine/bus/big-endian.ts'
 import { encodeMessage } from '../../../../src-main/engine/bus/encode.ts'
@@ -147,7 +147,7 @@ describe('a live node withstands on its open bus port', () => {
       maxLength: 6,
     })
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.tuple(whole, changes), { minLength: 20, maxLength: 20 }), async (messages) => {
+      fc.property(fc.array(fc.tuple(whole, changes), { minLength: 20, maxLength: 20 }), async (messages) => {
         const socket = await dial()
         for (const [message, edits] of messages) {
           // The first eight bytes frame it; a message that is cut or joined is another test's.

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { crc64 } from '../../../../src-main/engine/replication/rdb/crc64.ts'
 import { DATASET, DATASET_KEYS } from '../replication/rdb/dataset.ts'
@@ -75,7 +75,7 @@ describe('CVE-2026-25243: values of every type and encoding, damaged', () => {
     () =>
       node.withstands(async (client) => {
         await fc.assert(
-          fc.asyncProperty(
+          fc.property(
             fc.constantFrom(...payloads),
             fc.array(damage, { minLength: 1, maxLength: 4 }),
             async (payload, damages) => {

@@ -102,7 +102,7 @@ function change(database: Keyspace, key: Bytes, nonce: number): void {
 }
 
 describe('large values', () => {
-  it('are in a snapshot as they were when it began, whatever is changed while they are written', () => {
+  it('are in a snapshot as they were when it began, whatever is changed while they are written', async () => {
     const before = contentOf(filled())
     const keys = [...before.keys()]
     const changes = fc.array(
@@ -114,7 +114,7 @@ describe('large values', () => {
       }),
       { maxLength: 60 },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(changes, (list) => {
         const chunks: Buffer[] = []
         const running: { snapshot?: Snapshot } = {}

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { edited, found, reviewOf } from './reviewing.ts'
 import { SCRIPTS } from './shell-scripts.ts'
@@ -307,9 +307,9 @@ it.each<[string, Record<string, string>]>([
   ).toEqual(new Set(['unjudged']))
 })
 
-it("ends with a review for any mix of a shell's words", () => {
+it("ends with a review for any mix of a shell's words", async () => {
   const word = fc.constantFrom(...SCRIPTS.flatMap(([script]) => script.split(/(?=[ ;$"(){}\n])/)))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, { maxLength: 25 }), (words) => reviewOf(inContainer(words.join(''))).kind === 'compose'),
     { numRuns: 500, seed: 1 },
   )

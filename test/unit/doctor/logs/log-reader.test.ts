@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { deploymentOf } from '../../../../src-main/doctor/deployment.ts'
 import { unresolvedEvents } from '../../../../src-main/doctor/logs/log-events.ts'
@@ -61,11 +61,11 @@ describe('a log line', () => {
     expect(JSON.stringify(events)).not.toContain('hunter2')
   })
 
-  it('may be damaged anywhere', () => {
+  it('may be damaged anywhere', async () => {
     const damaged = fc
       .tuple(fc.nat(60), fc.string({ unit: 'binary' }), fc.nat(60))
       .map(([to, text, from]) => LINE.slice(0, to) + text + LINE.slice(from))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(damaged), (lines) => {
         const logs = read(lines)
         expect(JSON.parse(JSON.stringify(logs))).toEqual(logs)

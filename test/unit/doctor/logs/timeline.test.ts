@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { ServerLog } from '../../../../src-main/doctor/logs/log-data.ts'
 import { timelineOf } from '../../../../src-main/doctor/logs/timeline.ts'
@@ -92,12 +92,12 @@ describe('the timeline', () => {
     ])
   })
 
-  it('has no gaps in its sentences, whichever lines were pasted', () => {
+  it('has no gaps in its sentences, whichever lines were pasted', async () => {
     const all = [...ELECTION, WON, `16 ${VOTE}`, DEMOTED, ...sentinelFailover(0, 'g', 'a', 'b')]
     const lines = fc.array(fc.constantFrom(...all, ...all.map((line) => line.replace(/^\d+ \w /, ''))), {
       minLength: 1,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(lines), (texts) => {
         expect(JSON.stringify(timeline(...texts.map((text, i) => log(`n${i}`, ...text))))).not.toMatch(
           /undefined|NaN|null|Infinity/,

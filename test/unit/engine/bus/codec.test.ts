@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { readU16, readU32, u16, u32 } from '../../../../src-main/engine/bus/big-endian.ts'
 import { decodeMessage } from '../../../../src-main/engine/bus/decode.ts'
@@ -127,8 +127,8 @@ describe('decoding', () => {
     ),
   )
 
-  it('gives back what was encoded, and the same bytes again', () => {
-    fc.assert(
+  it('gives back what was encoded, and the same bytes again', async () => {
+    await fc.assert(
       fc.property(message, (sent) => {
         const bytes = encodeMessage(sent)
         const decoded = decodeMessage(bytes)
@@ -140,10 +140,10 @@ describe('decoding', () => {
     )
   })
 
-  it('never throws, whatever bytes are turned', () => {
+  it('never throws, whatever bytes are turned', async () => {
     const base = ping({ extensions: { hostname: 'a.example' } })
     const edit = fc.record({ at: fc.integer({ min: 0, max: base.length - 1 }), byte: fc.integer({ min: 0, max: 255 }) })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(edit, { minLength: 1, maxLength: 8 }), (edits) => {
         const bytes = edits.reduce((text, { at, byte }) => patched(text, at, String.fromCharCode(byte)), base)
         expect(typeof decodeMessage(bytes).ok).toBe('boolean')
@@ -165,12 +165,12 @@ describe('recognising names in place', () => {
     expect(decodeMessage(base, sharedNodeAt)).toEqual(decodeMessage(base))
   })
 
-  it('accepts and refuses the same, whatever bytes are turned', () => {
+  it('accepts and refuses the same, whatever bytes are turned', async () => {
     const edit = fc.record({
       at: fc.integer({ min: 0, max: base.length - 1 }),
       byte: fc.constantFrom(0, 1, 49, 65, 97, 255),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(edit, { minLength: 1, maxLength: 6 }), (edits) => {
         const bytes = edits.reduce((text, { at, byte }) => patched(text, at, String.fromCharCode(byte)), base)
         expect(decodeMessage(bytes, sharedNodeAt)).toEqual(decodeMessage(bytes))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { ClusterCore } from '../../../../src-main/engine/cluster/core.ts'
 import { FailureReports } from '../../../../src-main/engine/cluster/failure-reports.ts'
@@ -81,11 +81,11 @@ describe('the table of nodes', () => {
     expect(table.census).toEqual(recount([]))
   })
 
-  it('finds its nodes, whichever were added, renamed and deleted', () => {
+  it('finds its nodes, whichever were added, renamed and deleted', async () => {
     // Ids with the same end compete for one hint.
     const ids = ['a', 'b', 'c'].flatMap((first) => [1, 2, 3].map((last) => first + id(last).slice(1)))
     const change = fc.tuple(fc.constantFrom(...ids), fc.constantFrom(...ids))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { minLength: 20, maxLength: 60 }), (changes) => {
         const table = new NodeTable()
         table.add(createNode(id(0), 0, 0))
@@ -106,9 +106,9 @@ describe('the table of nodes', () => {
 })
 
 describe('failure reports', () => {
-  it('expire as if each were looked at every time, also when the clock goes back', () => {
+  it('expire as if each were looked at every time, also when the clock goes back', async () => {
     const action = fc.tuple(fc.constantFrom('add', 'delete', 'expire'), fc.constantFrom(0, 1, 7, 8, 500), fc.nat(20))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(action, { minLength: 20, maxLength: 60 }), (actions) => {
         const reports = new FailureReports()
         const plain = new Map<number, number>()

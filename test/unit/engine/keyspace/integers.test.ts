@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { fitsInt64, integerFromText, isIntegerText } from '../../../../src-main/engine/keyspace/integer-text.ts'
 import {
@@ -29,8 +29,8 @@ const uint64 = fc.oneof(
 )
 
 describe('a text that Redis takes for an integer', () => {
-  it('is the one decimal form of 64 bits, whichever number it is', () => {
-    fc.assert(
+  it('is the one decimal form of 64 bits, whichever number it is', async () => {
+    await fc.assert(
       fc.property(int64, (value) => {
         expect(integerFromText(String(value))).toBe(value >= -SAFE && value <= SAFE ? Number(value) : value)
       }),
@@ -99,8 +99,8 @@ describe('integers of 64 bits', () => {
     ])
   })
 
-  it('are added and subtracted as C does it, beyond what doubles hold, too', () => {
-    fc.assert(
+  it('are added and subtracted as C does it, beyond what doubles hold, too', async () => {
+    await fc.assert(
       fc.property(uint64, uint64, int64, int64, (a, b, c, d) => {
         expect(addUint64(toWide(a), toWide(b))).toBe(toWide(BigInt.asUintN(64, a + b)))
         expect(addInt64(toWide(c), toWide(d))).toBe(toWide(BigInt.asIntN(64, c + d)))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { keyHash } from '../../../../src-main/engine/keyspace/key-hash.ts'
 import { KeyTable } from '../../../../src-main/engine/keyspace/key-table.ts'
@@ -9,8 +9,8 @@ const steps = fc.array(
 )
 
 describe('KeyTable', () => {
-  it('holds what a Map holds, whatever is put and deleted', () => {
-    fc.assert(
+  it('holds what a Map holds, whatever is put and deleted', async () => {
+    await fc.assert(
       fc.property(steps, (changes) => {
         const table = new KeyTable()
         const model = new Map<string, string>()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { ScanBuckets } from '../../../../src-main/engine/keyspace/scan-buckets.ts'
 import { tagOfSlot } from '../../../tools/support/people-data/slot-tags.ts'
@@ -21,9 +21,9 @@ function scanned(buckets: ScanBuckets, count: number, from = 0): { members: stri
 }
 
 describe('members in the order of a scan', () => {
-  it('are each given once, whatever came and went before', () => {
+  it('are each given once, whatever came and went before', async () => {
     const change = fc.record({ isRemoval: fc.boolean(), member: fc.nat(300).map((number) => `m${number}`) })
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat(200),
         fc.array(change, { maxLength: 500 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { HyperLogLog } from '../../../../src-main/engine/keyspace/hyperloglog/hyperloglog.ts'
 import { raiseSparseRegister } from '../../../../src-main/engine/keyspace/hyperloglog/sparse-registers.ts'
@@ -21,7 +21,7 @@ function raised(
   return bytes
 }
 
-it('registers raised in ascending order come out the same with a cursor as without', () => {
+it('registers raised in ascending order come out the same with a cursor as without', async () => {
   const empty = new Uint8Array(Buffer.from(HyperLogLog.empty().toBytes(), 'latin1'))
   const ascending = fc
     .tuple(register, fc.array(fc.tuple(fc.integer({ min: 0, max: 3 }), value), { maxLength: 300 }))
@@ -29,7 +29,7 @@ it('registers raised in ascending order come out the same with a cursor as witho
       let index = start
       return steps.map(([step, wanted]) => [(index = Math.min(16383, index + step)), wanted] as const)
     })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(register, value), { maxLength: 60 }), ascending, (before, raises) => {
       const first = raised(empty, before)
       expect(raised(first, raises, { at: HEADER_BYTES, first: 0 })).toEqual(raised(first, raises))

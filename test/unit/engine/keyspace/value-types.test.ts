@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { HashValue } from '../../../../src-main/engine/keyspace/types/hash-value.ts'
 import { ListValue } from '../../../../src-main/engine/keyspace/types/list-value.ts'
@@ -24,8 +24,8 @@ describe('ListValue against an array', () => {
     fc.record({ do: fc.constant('keep' as const), start: fc.nat(5), drop: fc.nat(5) }),
   )
 
-  it('does the same in any order of operations', () => {
-    fc.assert(
+  it('does the same in any order of operations', async () => {
+    await fc.assert(
       fc.property(fc.array(element, { maxLength: 40 }), fc.array(step, { maxLength: 80 }), (initial, steps) => {
         const list = new ListValue(initial)
         const model = [...initial]
@@ -94,8 +94,8 @@ describe('SortedSetValue against a sorted array', () => {
     fc.record({ do: fc.constant('delete' as const), member }),
   )
 
-  it('keeps order, ranks and ranges', () => {
-    fc.assert(
+  it('keeps order, ranks and ranges', async () => {
+    await fc.assert(
       fc.property(
         fc.array(step, { minLength: 200, maxLength: 1500, size: 'max' }),
         fc.integer({ min: -25, max: 25 }),

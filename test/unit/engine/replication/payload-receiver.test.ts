@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { PayloadReceiver, type PayloadSink } from '../../../../src-main/engine/replication/payload-receiver.ts'
 
@@ -34,8 +34,8 @@ function receive(bytes: Buffer, cuts: readonly number[]): Received | undefined {
 describe('receiving a snapshot', () => {
   const cuts = fc.array(fc.nat(400), { maxLength: 8 })
 
-  it('takes exactly the announced length, however it is cut', () => {
-    fc.assert(
+  it('takes exactly the announced length, however it is cut', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), fc.uint8Array({ maxLength: 50 }), cuts, (file, after, places) => {
         const received = receive(Buffer.concat([Buffer.from(`\n\n$${file.length}\r\n`), file, after]), places)
         expect(received!.file.equals(file)).toBe(true)
@@ -45,8 +45,8 @@ describe('receiving a snapshot', () => {
     )
   })
 
-  it('takes everything up to the end mark, however it is cut', () => {
-    fc.assert(
+  it('takes everything up to the end mark, however it is cut', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), cuts, (file, places) => {
         const received = receive(Buffer.concat([Buffer.from(`$EOF:${MARK}\r\n`), file, Buffer.from(MARK)]), places)
         expect(received!.file.equals(file)).toBe(true)

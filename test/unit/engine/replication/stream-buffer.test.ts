@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { StreamBuffer, type StreamCursor } from '../../../../src-main/engine/replication/stream-buffer.ts'
 
@@ -11,8 +11,8 @@ function readAll(cursor: StreamCursor, limitBytes = 1000): Buffer {
 }
 
 describe('the end of the replication stream', () => {
-  it('gives back exactly what a plain log would, from every offset it covers', () => {
-    fc.assert(
+  it('gives back exactly what a plain log would, from every offset it covers', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 200 }),
         someChunks,
@@ -39,8 +39,8 @@ describe('the end of the replication stream', () => {
     )
   })
 
-  it('gives several readers at their own pace all there is, and forgets what nobody needs', () => {
-    fc.assert(
+  it('gives several readers at their own pace all there is, and forgets what nobody needs', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 100 }),
         someChunks,

@@ -44,12 +44,12 @@ it('lets a hash tag crowd one node only under slots', () => {
   expect([slots.after.imbalance, Math.round(modulo.after.imbalance)]).toEqual([3, 1])
 })
 
-it('gives every key to one node after any changes, and slots by weight', () => {
+it('gives every key to one node after any changes, and slots by weight', async () => {
   const few = keySetOf(exampleKeys().slice(0, 50))
   const weights = fc
     .array(fc.integer({ min: 0, max: 4 }), { minLength: 1, maxLength: 8 })
     .filter((all) => all.some((weight) => weight > 0))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(weights, { minLength: 1, maxLength: 4 }), (steps) => {
       const all = results(
         steps.map((step) => nodes(...step)),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { FaultyLink, SandboxInfo } from '../../../../src-main/contract/model.ts'
 import { en } from '../../../../src-renderer/i18n/en.ts'
@@ -144,9 +144,9 @@ describe('standing faults', () => {
     ])
   })
 
-  it('add up to exactly the ways that are cut', () => {
+  it('add up to exactly the ways that are cut', async () => {
     const all = PORTS.flatMap((from) => PORTS.filter((to) => to !== from).map((to) => way(from, to)))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.subarray(all), (links) => {
         const ways = standingFaults(faulty({ links })).flatMap((fault) => {
           if (fault.kind !== 'cut') throw new Error(fault.kind)

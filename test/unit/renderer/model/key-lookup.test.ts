@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   hashTag,
@@ -60,12 +60,12 @@ describe('tagAdvice', () => {
     expect(tagAdvice(['cart', 'cart:items']).keys).toEqual(['{cart}', '{cart}:items'])
   })
 
-  it('always gives keys that hash by one and the same tag', () => {
+  it('always gives keys that hash by one and the same tag', async () => {
     const keys = fc.array(fc.string({ unit: fc.constantFrom('a', 'b', ':', '{', '}', '.') }), {
       minLength: 2,
       maxLength: 6,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(keys, (names) => {
         const { tag, keys: advised } = tagAdvice(names)
         expect(advised.map(hashTag)).toEqual(names.map(() => tag))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { centreOf } from '../../../../src-renderer/ui/geometry.ts'
 import {
@@ -16,10 +16,10 @@ const size = { width: 640, height: 512 }
 const slots = fc.integer({ min: 0, max: 16383 })
 
 describe('the grid of slots', () => {
-  it('fits whole, and every cell is found again under its middle', () => {
+  it('fits whole, and every cell is found again under its middle', async () => {
     const view = fitGrid(size)
     expect(view.cell).toBe(4)
-    fc.assert(fc.property(slots, (slot) => slotAtPoint(view, centreOf(cellBox(view, slot))) === slot))
+    await fc.assert(fc.property(slots, (slot) => slotAtPoint(view, centreOf(cellBox(view, slot))) === slot))
     expect(slotAtPoint(view, { x: 2, y: 100 })).toBeUndefined()
   })
 
@@ -29,8 +29,8 @@ describe('the grid of slots', () => {
     expect(slotAtPoint(view, { x: 320, y: 256 })).toBe(slotAtPoint(fitGrid(size), { x: 320, y: 256 }))
   })
 
-  it('never zooms out beyond the whole', () => {
-    fc.assert(
+  it('never zooms out beyond the whole', async () => {
+    await fc.assert(
       fc.property(
         fc.double({ min: 0.01, max: 100, noNaN: true }),
         fc.integer({ min: 0, max: 640 }),
@@ -43,9 +43,9 @@ describe('the grid of slots', () => {
     )
   })
 
-  it('brings any slot into sight', () => {
+  it('brings any slot into sight', async () => {
     const zoomed = zoomGrid(fitGrid(size), 10, { x: 0, y: 0 }, size)
-    fc.assert(
+    await fc.assert(
       fc.property(slots, (slot) => {
         const { x, y } = centreOf(cellBox(revealSlot(zoomed, slot, size), slot))
         return x >= 0 && y >= 0 && x <= size.width && y <= size.height

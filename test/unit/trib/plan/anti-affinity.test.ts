@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { type CreatePlan, planCreate } from '../../../../src-main/trib/plan/create-plan.ts'
 import type { PlanNode } from '../../../../src-main/trib/plan/plan-node.ts'
@@ -53,8 +53,8 @@ function together(placements: Placements): readonly [withPrimary: number, withRe
   ]
 }
 
-it('no two replicas could change places to be better spread, and what is said of them is true', () => {
-  fc.assert(
+it('no two replicas could change places to be better spread, and what is said of them is true', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.constantFrom(...'abcd'), { minLength: 4, maxLength: 10 }),
       fc.integer({ min: 1, max: 2 }),

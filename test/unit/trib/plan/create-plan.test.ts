@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { allocateSlots } from '../../../../src-main/shared/slots.ts'
 import { planCreate, refuseCreate } from '../../../../src-main/trib/plan/create-plan.ts'
@@ -29,8 +29,8 @@ describe('slot allocation', () => {
     ])
   })
 
-  it('covers every slot once, evenly, for any number of primaries', () => {
-    fc.assert(
+  it('covers every slot once, evenly, for any number of primaries', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 1000 }), (count) => {
         const ranges = allocateSlots(count)
         expect(ranges).toHaveLength(count)
@@ -65,9 +65,9 @@ describe('replica placement', () => {
     expect(odd.replicas.filter(({ extra }) => extra)).toHaveLength(1)
   })
 
-  it('uses every node once and never places worse than at first', () => {
+  it('uses every node once and never places worse than at first', async () => {
     const hosts = fc.array(fc.constantFrom('a', 'b', 'c', 'd'), { minLength: 9, maxLength: 30 })
-    fc.assert(
+    await fc.assert(
       fc.property(hosts, fc.integer({ min: 0, max: 2 }), (names, replicas) => {
         const nodes = nodesOn(...names)
         const plan = planCreate(nodes, replicas)

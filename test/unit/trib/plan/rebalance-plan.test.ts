@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { leastReplicas, planDrain } from '../../../../src-main/trib/plan/drain-plan.ts'
 import { planRebalance, type WeightedPrimary } from '../../../../src-main/trib/plan/rebalance-plan.ts'
@@ -74,8 +74,8 @@ describe('rebalancing', () => {
     expect(sizes([16384, 0], [0, 0])).toEqual(['no-weight'])
   })
 
-  it('never loses, doubles or invents a slot, whatever the counts and weights', () => {
-    fc.assert(
+  it('never loses, doubles or invents a slot, whatever the counts and weights', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: 0, max: 3000 }), fc.integer({ min: 0, max: 5 })), {
           minLength: 2,

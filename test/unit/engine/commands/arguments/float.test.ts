@@ -1,12 +1,12 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { floatFromText } from '../../../../../src-main/engine/commands/arguments/float.ts'
 
 const digits = fc.string({ unit: fc.constantFrom(...'0123456789'), maxLength: 18 })
 
 describe('floatFromText', () => {
-  it('reads decimals of any length as the nearest double', () => {
-    fc.assert(
+  it('reads decimals of any length as the nearest double', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom('', '-'),
         digits,

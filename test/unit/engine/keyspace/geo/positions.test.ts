@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { areaOf, cellBeside, cellOf, type Point } from '../../../../../src-main/engine/keyspace/geo/cells.ts'
 import { distanceMeters } from '../../../../../src-main/engine/keyspace/geo/distance.ts'
@@ -29,8 +29,8 @@ describe('a position', () => {
     ])
   })
 
-  it('comes back to less than a metre, wherever it is', () => {
-    fc.assert(
+  it('comes back to less than a metre, wherever it is', async () => {
+    await fc.assert(
       fc.property(anyPoint, (point) => {
         expect(distanceMeters(point, pointOf(scoreOf(point)))).toBeLessThan(1)
       }),
@@ -81,8 +81,8 @@ describe('a distance', () => {
 })
 
 describe('a cell', () => {
-  it('has the scores of all its points and of no other', () => {
-    fc.assert(
+  it('has the scores of all its points and of no other', async () => {
+    await fc.assert(
       fc.property(anyPoint, anyPoint, fc.integer({ min: 1, max: 26 }), (point, other, step) => {
         const cell = cellOf(point, step)
         const { min, max } = scoresIn(cell)

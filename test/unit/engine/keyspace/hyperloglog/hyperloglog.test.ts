@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Bytes } from '../../../../../src-main/shared/bytes.ts'
 import {
@@ -28,8 +28,8 @@ const registersOf = (counted: HyperLogLog): string => {
 }
 
 describe('an element', () => {
-  it('has the hash that MurmurHash64A gives it, whatever its length and bytes', () => {
-    fc.assert(
+  it('has the hash that MurmurHash64A gives it, whatever its length and bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
         const text = Buffer.from(bytes).toString('latin1')
         const { high, low } = murmurHash64A(text)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   backLength,
@@ -98,8 +98,8 @@ describe('a reader of a listpack', () => {
     { minLength: 1, maxLength: 12 },
   )
 
-  it('finds every element from either end', () => {
-    fc.assert(
+  it('finds every element from either end', async () => {
+    await fc.assert(
       fc.property(texts, fc.nat(), (all, number) => {
         const latin = all.map((text) => Buffer.from(text).toString('latin1'))
         const reader = new ListpackReader(latin.map(textElement).join(''))
@@ -117,8 +117,8 @@ describe('a reader of a listpack', () => {
     )
   })
 
-  it('reads integers as numbers', () => {
-    fc.assert(
+  it('reads integers as numbers', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),

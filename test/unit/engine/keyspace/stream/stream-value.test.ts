@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { DEFAULT_ENCODING_LIMITS } from '../../../../../src-main/engine/keyspace/encoding-limits.ts'
 import { IdIndex } from '../../../../../src-main/engine/keyspace/types/stream/id-index.ts'
@@ -37,8 +37,8 @@ const somePairs = fc
   .map((texts) => texts.flatMap((one, at) => [texts[at === 0 ? 0 : at - 1]!, one]))
 
 describe('a stream id', () => {
-  it('compares as a number of 128 bits, also beyond what doubles hold', () => {
-    fc.assert(
+  it('compares as a number of 128 bits, also beyond what doubles hold', async () => {
+    await fc.assert(
       fc.property(anyId, anyId, (a, b) => {
         const [x, y] = [order(a), order(b)]
         expect(Math.sign(compareIds(a, b))).toBe(x < y ? -1 : x > y ? 1 : 0)
@@ -47,8 +47,8 @@ describe('a stream id', () => {
     )
   })
 
-  it('has a neighbour on either side, but at the ends', () => {
-    fc.assert(
+  it('has a neighbour on either side, but at the ends', async () => {
+    await fc.assert(
       fc.property(anyId, (id) => {
         const [next, previous] = [idAfter(id), idBefore(id)]
         if (next !== undefined) expect(order(next)).toBe(order(id) + 1n)
@@ -59,8 +59,8 @@ describe('a stream id', () => {
     expect(idBefore(MIN_ID)).toBeUndefined()
   })
 
-  it('is read from its text and from its bytes', () => {
-    fc.assert(
+  it('is read from its text and from its bytes', async () => {
+    await fc.assert(
       fc.property(anyId, (id) => {
         expect(idFromText(idText(id), 0)).toEqual(id)
         expect(idFromBytes(idToBytes(id))).toEqual(id)
@@ -70,9 +70,9 @@ describe('a stream id', () => {
 })
 
 describe('an index by id', () => {
-  it('does as a sorted list does', () => {
+  it('does as a sorted list does', async () => {
     const step = fc.record({ isDeletion: fc.boolean(), ms: fc.nat({ max: 600 }) })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 1500, minLength: 400 }), (steps) => {
         const index = new IdIndex<{ id: StreamId }>()
         const model = new Set<number>()
@@ -108,8 +108,8 @@ describe('a stream', () => {
     streamNodeBytes: fc.constantFrom(0, 60, 300, 4096),
   })
 
-  it('gives back what was put in, between any two ids, from either end, whatever was deleted', () => {
-    fc.assert(
+  it('gives back what was put in, between any two ids, from either end, whatever was deleted', async () => {
+    await fc.assert(
       fc.property(
         ids,
         fc.array(somePairs, { minLength: 60, maxLength: 60 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { ChunkCounts } from '../../../../../src-main/engine/keyspace/types/chunk-counts.ts'
 
@@ -29,9 +29,9 @@ describe("the sizes of a sorted set's chunks", () => {
     expectSizes(countsOf(sizes), sizes)
   })
 
-  it('follow each chunk that grows or shrinks', () => {
+  it('follow each chunk that grows or shrinks', async () => {
     const changes = fc.array(fc.record({ chunk: fc.nat(8), by: fc.constantFrom(1, 1, 2, -1) }), { maxLength: 20 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 5 }), { minLength: 9, maxLength: 9 }), changes, (first, steps) => {
         const [counts, sizes] = [countsOf(first), [...first]]
         for (const { chunk, by } of steps) {

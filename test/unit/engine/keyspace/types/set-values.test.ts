@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SetValue } from '../../../../../src-main/engine/keyspace/types/set-value.ts'
 import { SortedSetValue } from '../../../../../src-main/engine/keyspace/types/sorted-set-value.ts'
@@ -31,7 +31,7 @@ describe('a set', () => {
     expect([...integers.values()]).toEqual(['-5', '9', '10', '100', 'b'])
   })
 
-  it('orders integers of 64 bits as Redis does, beyond what doubles can tell apart, too', () => {
+  it('orders integers of 64 bits as Redis does, beyond what doubles can tell apart, too', async () => {
     const [most, least] = [2n ** 63n - 1n, -(2n ** 63n)]
     const near = (middle: bigint): fc.Arbitrary<bigint> => fc.bigInt({ min: middle - 5n, max: middle + 5n })
     const integer = fc.oneof(
@@ -42,7 +42,7 @@ describe('a set', () => {
       near(most - 5n),
       near(least + 5n),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(integer), (integers) => {
         const inOrder = integers.toSorted((a, b) => (a < b ? -1 : 1)).map(String)
         expect([...new SetValue(integers.map(String)).values()]).toEqual(inOrder)
@@ -156,9 +156,9 @@ describe('a sorted set', () => {
     expect([...large.scan(0, 10_000).members].sort()).toEqual([...large.scores.keys()].sort())
   })
 
-  it('orders many members of equal score by their bytes, and finds every rank and range', () => {
+  it('orders many members of equal score by their bytes, and finds every rank and range', async () => {
     const step = fc.record({ isDeletion: fc.boolean(), number: fc.nat(600), score: fc.integer({ min: 0, max: 3 }) })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 800, maxLength: 1200 }), fc.nat(), fc.nat(), (steps, one, other) => {
         const set = new SortedSetValue()
         const model = new Map<string, number>()

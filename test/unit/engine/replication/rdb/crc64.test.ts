@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Crc64, crc64 } from '../../../../../src-main/engine/replication/rdb/crc64.ts'
 
@@ -11,8 +11,8 @@ describe('CRC-64', () => {
     expect(crc64(Buffer.alloc(0))).toBe(0n)
   })
 
-  it('is the same however the bytes are cut into chunks', () => {
-    fc.assert(
+  it('is the same however the bytes are cut into chunks', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), fc.nat(100), (bytes, cut) => {
         const chunked = new Crc64().update(bytes.subarray(0, cut)).update(bytes.subarray(cut))
         expect(chunked.value).toBe(crc64(bytes))

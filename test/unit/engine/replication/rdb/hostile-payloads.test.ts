@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { HashValue } from '../../../../../src-main/engine/keyspace/types/hash-value.ts'
 import { ListValue } from '../../../../../src-main/engine/keyspace/types/list-value.ts'
@@ -52,8 +52,8 @@ function readsOrRefuses(read: () => unknown): void {
 }
 
 describe('reading serialised data nobody vouches for', () => {
-  it('reads back every value it wrote', () => {
-    fc.assert(
+  it('reads back every value it wrote', async () => {
+    await fc.assert(
       fc.property(anyValue, (value) => {
         const payload = encodeDumpPayload(value)
         expect(isIntactDumpPayload(payload)).toBe(true)
@@ -63,8 +63,8 @@ describe('reading serialised data nobody vouches for', () => {
     )
   })
 
-  it('survives any bytes behind any type byte', () => {
-    fc.assert(
+  it('survives any bytes behind any type byte', async () => {
+    await fc.assert(
       fc.property(fc.nat(30), fc.uint8Array({ maxLength: 200 }), (type, bytes) => {
         readsOrRefuses(() => decodeDumpPayload(withFooter(Buffer.concat([Buffer.from([type]), bytes]))))
       }),
@@ -72,8 +72,8 @@ describe('reading serialised data nobody vouches for', () => {
     )
   })
 
-  it('survives any byte of a good payload being changed, cut out or doubled', () => {
-    fc.assert(
+  it('survives any byte of a good payload being changed, cut out or doubled', async () => {
+    await fc.assert(
       fc.property(
         anyValue,
         fc.nat(),
@@ -98,8 +98,8 @@ describe('reading serialised data nobody vouches for', () => {
     )
   })
 
-  it('notices any single change of an intact payload by its checksum', () => {
-    fc.assert(
+  it('notices any single change of an intact payload by its checksum', async () => {
+    await fc.assert(
       fc.property(anyValue, fc.nat(), fc.integer({ min: 1, max: 255 }), (value, where, flip) => {
         const payload = encodeDumpPayload(value)
         payload[where % payload.length]! ^= flip
@@ -113,15 +113,15 @@ describe('reading serialised data nobody vouches for', () => {
     ['ziplist', decodeZiplist],
     ['zipmap', decodeZipmap],
     ['intset', decodeIntset],
-  ])('survives any bytes as a %s', (_, decode) => {
-    fc.assert(
+  ])('survives any bytes as a %s', async (_, decode) => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => readsOrRefuses(() => decode(Buffer.from(bytes)))),
       { numRuns: 1000 },
     )
   })
 
-  it('survives a listpack whose header is right and whose elements are any bytes', () => {
-    fc.assert(
+  it('survives a listpack whose header is right and whose elements are any bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
         const blob = Buffer.concat([Buffer.alloc(6), bytes, Buffer.from([255])])
         blob.writeUInt32LE(blob.length, 0)
@@ -132,8 +132,8 @@ describe('reading serialised data nobody vouches for', () => {
     )
   })
 
-  it('survives any bytes as an RDB file', () => {
-    fc.assert(
+  it('survives any bytes as an RDB file', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         readsOrRefuses(() => [...readRdb(Buffer.concat([Buffer.from('REDIS0010'), bytes]))])
       }),

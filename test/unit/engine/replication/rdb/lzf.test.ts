@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { lzfCompress, lzfDecompress } from '../../../../../src-main/engine/replication/rdb/lzf.ts'
 import { RdbFormatError } from '../../../../../src-main/engine/replication/rdb/rdb-format-error.ts'
@@ -8,8 +8,8 @@ const repetitive = fc
   .map((bytes) => Uint8Array.from(bytes))
 
 describe('LZF', () => {
-  it('expands what it compressed to the same bytes', () => {
-    fc.assert(
+  it('expands what it compressed to the same bytes', async () => {
+    await fc.assert(
       fc.property(fc.oneof(repetitive, fc.uint8Array({ minLength: 4, maxLength: 3000 })), (plain) => {
         const packed = lzfCompress(plain, plain.length + 200)
         expect(packed).toBeDefined()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { HashValue } from '../../../../../src-main/engine/keyspace/types/hash-value.ts'
 import { ListValue } from '../../../../../src-main/engine/keyspace/types/list-value.ts'
@@ -50,9 +50,9 @@ describe('reading an RDB file that comes in pieces', () => {
   const file = wholeFile()
   const expected = [...readRdb(file)]
 
-  it('gives what it gives for the whole file, however it is cut', () => {
+  it('gives what it gives for the whole file, however it is cut', async () => {
     expect(expected.map(({ kind }) => kind)).toEqual(['auxiliary', 'function', 'sizes', 'entry', 'entry', 'entry'])
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(file.length), { maxLength: 12 }), (cuts) => {
         const { items, reader } = readInPieces(file, cuts)
         expect(items).toEqual(expected)
