@@ -105,7 +105,6 @@ export const zhCN: Messages = {
     language: '语言：中文。切换到 English',
     languageShort: '中',
     palette: '搜索命令',
-    paletteShort: '搜索命令',
     inspector: '详情面板',
     dock: '底部面板',
   },

@@ -31,7 +31,13 @@
   }
 </script>
 
-<button type="button" class="icon-button" onclick={copy} aria-label={label} title={label}>
+<button
+  type="button"
+  class="icon-button"
+  onclick={copy}
+  aria-label={copied && shownLabel !== undefined ? undefined : label}
+  title={label}
+>
   <Icon name={copied ? 'done' : 'copy'} size={14} />
   {#if shownLabel !== undefined}<span>{copied ? i18n.messages.app.copied : shownLabel}</span>{/if}
 </button>

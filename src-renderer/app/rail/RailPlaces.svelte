@@ -12,8 +12,8 @@
 </script>
 
 <div class="places">
-  <button type="button" class="palette" aria-label={text.palette} onclick={() => (layout.dialog = 'palette')}>
-    <Icon name="search" size={14} /><span class="truncate">{text.paletteShort}</span><kbd>{PALETTE_KEYS}</kbd>
+  <button type="button" class="palette" onclick={() => (layout.dialog = 'palette')}>
+    <Icon name="search" size={14} /><span class="truncate">{text.palette}</span><kbd>{PALETTE_KEYS}</kbd>
   </button>
   <button
     type="button"

@@ -14,6 +14,7 @@
   const { name, note, environment = 'none', action, open }: Props = $props()
   const i18n = getLanguage()
   let isOpening = $state(false)
+  const shownAction = $derived(isOpening ? i18n.messages.saved.opening : action)
 
   async function run() {
     isOpening = true
@@ -35,11 +36,11 @@
   <button
     type="button"
     class="button"
-    aria-label="{action}{i18n.messages.app.colon}{name}"
+    aria-label="{shownAction}{i18n.messages.app.colon}{name}"
     disabled={isOpening}
     onclick={() => void run()}
   >
-    {isOpening ? i18n.messages.saved.opening : action}
+    {shownAction}
   </button>
 </li>
 

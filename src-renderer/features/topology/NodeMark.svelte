@@ -92,6 +92,12 @@
     if (node.health === 'ok' && node.pod?.host) choices.unshift(`${whole} · ${node.pod.host}`)
     return choices.find((choice) => labelWidth(choice) <= box.width - CARD_ROOM) ?? detail
   })
+  /** People who use voice control say what they see, so the accessible name includes it. */
+  const shownText = $derived.by(() => {
+    if (box.form === 'chip') return shownAddress
+    const rowText = mark !== undefined ? health : asideShown ? aside : ''
+    return `${shard?.letter ?? '?'} ${shownAddress} ${box.form === 'card' ? cardText : rowText}`.trim()
+  })
 
   function select(event: MouseEvent | KeyboardEvent) {
     event.stopPropagation()
@@ -125,7 +131,7 @@
   ]}
   role="button"
   tabindex="0"
-  aria-label={label}
+  aria-label="{label} ({shownText})"
   aria-pressed={app.selection.isNode(node.nodeId) || app.selection.hasPort(node.port)}
   data-testid="node-{node.port}"
   data-role={node.role}

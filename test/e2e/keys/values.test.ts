@@ -161,7 +161,7 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
       await open('joined')
       await shows('value-text', '👨\u200d👩\u200d👧')
-      await page.getByRole('button', { name: /as it is stored|原样/ }).click()
+      await page.getByRole('button', { name: /as stored|原样/ }).click()
       await expect.poll(() => page.evaluate(() => navigator.clipboard.readText()), WAIT).toBe(stored)
       await lookAt('joined')
       await click('value-edit')

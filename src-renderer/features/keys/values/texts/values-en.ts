@@ -89,7 +89,7 @@ export const valuesEn = {
     value: 'Value',
     empty: 'The value is empty.',
     copyValue: 'Copy what is shown',
-    copyStored: 'Copy the value as it is stored',
+    copyStored: 'Copy the value as stored',
     stored: 'As stored',
     copyPart: 'Copy this part',
     inParts: 'Shown in parts.',
