@@ -11,6 +11,7 @@ import { installedProgram, isKindMissing, serverProgram } from '../../tools/supp
 import { IS_FULL } from '../../tools/support/tier.ts'
 
 const APPLICATIONS = join(import.meta.dirname, '../../tools/fixtures/applications')
+const KEY_SLOT = join(import.meta.dirname, '../../../src-main/shared/key-slot.ts')
 const GO_PACKAGES = '/usr/share/gocode'
 const PYTHON = installedProgram('python')
 const LIMIT_MS = 150_000
@@ -200,7 +201,7 @@ describe.skipIf(isKindMissing('redis-8.8', 'drills against applications'))('a dr
       const ports = process.env.SLOTSCOPE_NODES.split(',').map((node) => Number(node.split(':')[1]))
       const names = new Map()
       for (let at = 0; names.size < 5000; at++) {
-        const slot = require('cluster-key-slot')('k' + at)
+        const slot = require(${JSON.stringify(KEY_SLOT)}).keySlot('k' + at)
         if (slot < 5000) names.set(slot, 'k' + at)
       }
       const keys = names.values()

@@ -9,7 +9,7 @@ import { answerTests } from './answer-tests.ts'
 /*
  * Runs an Electron app under plain Node: `node start.ts APP [ARGUMENT...]`.
  *
- * `import 'electron'` gives the stand-in of this folder instead of Electron. It refuses what Electron 45 refuses: calls before or after `ready`,
+ * `import 'electron'` gives the stand-in of this folder instead of Electron. It refuses what Electron refuses: calls before or after `ready`,
  * values that can't be cloned, a second handler for a channel. Windows are tabs of Debian's Chromium, and what they load comes from the app's own
  * protocol handler.
  *
