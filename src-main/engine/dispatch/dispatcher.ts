@@ -162,10 +162,9 @@ export class Dispatcher {
     this.leave(client, found, args, changed)
     if (propagation.sentCount !== sentCount) noteWrite(client, node)
     if (!found.facts.isOfKeysOnly) this.isUnhindered = isUnhindered(this.admission)
-    if (node.stats.errorReplies !== this.errorsAccountedFor) {
-      node.stats.command(found.fullName).failed++
-      this.errorsAccountedFor = node.stats.errorReplies
-    }
+    // CONFIG RESETSTAT lowers the count.
+    if (node.stats.errorReplies > this.errorsAccountedFor) node.stats.command(found.fullName).failed++
+    this.errorsAccountedFor = node.stats.errorReplies
     const microseconds = (turn.read() - startedMs) * 1000
     this.accounting.record(client, found, args, microseconds, isWaiting)
     this.tap?.served?.(client, args, microseconds)

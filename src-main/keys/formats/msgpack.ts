@@ -1,7 +1,6 @@
 import { decode, ExtData } from '@msgpack/msgpack'
 import { outline } from './outline.ts'
 
-/** The library makes room for an array before it reads the items. */
 const MAX_ITEMS = 1_000_000
 
 export function msgpackOutline(bytes: Buffer): string {

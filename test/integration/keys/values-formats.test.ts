@@ -97,6 +97,12 @@ describe('bombs', { timeout: 120_000 }, () => {
       'MessagePack that declares a million items again and again',
       Buffer.from('dd000f4240'.repeat(200_000), 'hex'),
       'msgpack',
+      /damaged/,
+    ],
+    [
+      'MessagePack of seven million empty byte strings and maps',
+      Buffer.from(`97${`dd000f4240${'c400'.repeat(100_000)}${'80'.repeat(900_000)}`.repeat(7)}`, 'hex'),
+      'msgpack',
       /more than 384 MB/,
     ],
   ] as const)('%s', async (_, value, choice, reason) => {

@@ -213,6 +213,7 @@ function timeless(value: string): string {
 /** A bit of everything that INFO counts, errors among it. */
 async function useEverything(redis: TestServer['redis']): Promise<void> {
   const requests = [
+    ['NO-SUCH-COMMAND'],
     ['CONFIG', 'RESETSTAT'],
     ['SET', 'a', '1'],
     ['SET', 'b', '2', 'PX', '1'],
