@@ -110,9 +110,10 @@ export const tellOwner: StepSpec<TellOwnerStep> = {
     const { nodes } = context
     const [node, ownerId] = await Promise.all([presentNode(nodeId, context), presentPrimary(plannedOwnerId, context)])
     const slots = slotsOf(ranges)
+    const unclaimed = await notOwned(await nodes.get(ownerId), slots)
+    if (unclaimed.length > 0) await stopImportsFrom(node, unclaimed, context)
     // If Valkey 8 or later is told of an owner that doesn't claim the slot itself yet, it may take the slot back.
-    if (!(await serverFacts(node)).opensSlotsInScripts && (await notOwned(await nodes.get(ownerId), slots)).length > 0)
-      return dropClaim(node, slots)
+    if (unclaimed.length > 0 && !(await serverFacts(node)).opensSlotsInScripts) return dropClaim(node, slots)
     const errors = await setSlots(node, slots, ['NODE', ownerId])
     const holding = slots.filter((_, i) => errors[i]?.includes('still hold keys') === true)
     for (const [i, error] of errors.entries()) {
@@ -124,6 +125,21 @@ export const tellOwner: StepSpec<TellOwnerStep> = {
     if (holding.length > 0) await handClaimOver(node, holding, ownerId)
   },
   undo: async () => undefined, // A wrong belief that was corrected is not brought back.
+}
+
+/**
+ * Call it before a node gives up slots that no other node claims. Each Valkey that imports them from it would take them for itself, and
+ * all but the last of those would delete their keys.
+ */
+async function stopImportsFrom(source: TribNode, slots: readonly number[], { nodes }: StepContext): Promise<void> {
+  const [wanted, sourceId] = [new Set(slots), (await source.view()).myself.nodeId]
+  for (const other of await nodes.othersThan(source)) {
+    if (!(await serverFacts(other)).takesUnclaimedImports) continue
+    const { role, importing } = (await other.view()).myself
+    if (role === 'replica') continue
+    for (const { slot, fromNodeId } of importing)
+      if (fromNodeId === sourceId && wanted.has(slot)) await set(other, slot, ['STABLE'])
+  }
 }
 
 /** Makes a node drop its claim. Gossip tells it the owner as soon as there is one. */
