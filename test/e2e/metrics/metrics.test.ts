@@ -10,6 +10,8 @@ import { storyLooks } from '../story-looks.ts'
 import { WAIT } from '../waiting.ts'
 import { startSandbox, Workbench } from '../workbench.ts'
 
+/** A server's own error is quoted as it is, in any language. */
+const SERVERS_REFUSAL = /NOPERM User default has no permissions to run the '[a-z|]+' command/g
 const LOOKS = storyLooks('en light 1440')
 /** In slot 3300, which the first primary serves. */
 const KEY = '{b}<img/src=x/onerror=alert(1)>键مفتاح'
@@ -50,7 +52,9 @@ describe.skipIf(isMissing(CHROMIUM, 'figures in the page')).each(LOOKS)(
       expect(await page.locator('#view-panel :is(img, b)').count()).toBe(0)
       expect(await seriousFindings(page, '#view-panel')).toEqual([])
       if (look.locale !== 'en-US')
-        expect(await page.locator('#view-panel').innerText()).not.toMatch(/\b(the|is|and|of)\b/)
+        expect((await page.locator('#view-panel').innerText()).replace(SERVERS_REFUSAL, '')).not.toMatch(
+          /\b(the|is|and|of)\b/,
+        )
       expect(workbench.problems).toEqual([])
     }
 
