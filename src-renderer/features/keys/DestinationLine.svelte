@@ -34,7 +34,7 @@
       {text[verb]}
       <strong>{serversOf(only ?? value.servers)}</strong>
       {#if value.group !== undefined}· {text.group} <strong><bdi>{value.group}</bdi></strong>{/if}
-      · <strong>{text.database(value.db)}</strong>
+      · <strong class="database">{text.database(value.db)}</strong>
     </p>
     {#if value.typedReplica !== undefined}<p class={{ warn: verb === 'writes' }}>
         {text.typedReplica[verb](value.typedReplica)}
@@ -43,6 +43,10 @@
 </div>
 
 <style>
+  .database {
+    white-space: nowrap;
+  }
+
   .destination {
     flex: none;
     min-height: calc(1lh + 12px);

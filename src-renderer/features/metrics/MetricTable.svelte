@@ -207,6 +207,12 @@
     padding-right: 0;
   }
 
+  /* A button is higher than a line, and must not make its row so. */
+  .lead :global(.icon-button) {
+    margin-block: -4px;
+    vertical-align: top;
+  }
+
   .mark {
     margin-left: 6px;
     padding: 1px 5px;

@@ -211,6 +211,12 @@
     padding-block: 3px;
   }
 
+  select.input {
+    width: auto;
+    min-width: 150px;
+    max-width: 320px;
+  }
+
   .end {
     margin-left: auto;
   }

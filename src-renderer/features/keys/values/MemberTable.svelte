@@ -176,6 +176,6 @@
   }
 
   .input.score {
-    width: 84px;
+    width: 92px;
   }
 </style>

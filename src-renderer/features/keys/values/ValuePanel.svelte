@@ -99,7 +99,7 @@
       <Failure failure={open.head.failure} testId="value-failure" />
     </div>{/if}
   {#if strandedRow}
-    <p class="value-note" role="alert">{words.stranded}</p>
+    <p class="value-note first" role="alert">{words.stranded}</p>
     <div class="value-bar" data-testid="row-stranded">
       <bdi class="rest mono truncate">{strandedRow.text}</bdi>
       <CopyButton text={() => strandedRow.text} label={words.copyDraft} />

@@ -18,7 +18,7 @@ export const startZh: Wording<typeof startEn> = {
       agree: '等待所有节点达成一致',
       ready: '就绪',
     },
-    readyIn: (time) => `就绪，用时 ${durationZh(time)}`,
+    readyIn: (time) => `${durationZh(time)}内就绪`,
     failed: '沙箱未能启动',
     optionsTitle: '启动沙箱',
     name: '名称',

@@ -1,3 +1,5 @@
+import { plural } from '../../../../../src-main/shared/plural.ts'
+
 export const commandsEn = {
   commands: {
     mode: 'What to run',
@@ -26,7 +28,7 @@ export const commandsEn = {
         'One command a line, as in redis-cli. Tab completes a name. Ctrl+Enter runs all lines, and Ctrl+Shift+Enter the selected ones.',
       lua: 'The script runs at the node of its keys. Tab completes a name, and Ctrl+Enter runs it.',
     },
-    problems: (count: string) => `Nothing was sent. Lines to fix: ${count}.`,
+    problems: (count: string) => `Nothing was sent. Fix ${plural(count, 'line')} first.`,
     line: (line: number) => `Line ${line}`,
     answered: (count: string, all: string) => `${count} of ${all} ran without an error.`,
     failed: (count: string) => `${count} failed.`,

@@ -80,7 +80,8 @@ export const valuesEn = {
       php: 'PHP',
       pickle: 'Python pickle',
     },
-    bitsSet: (first: string, last: string, count: string) => `Set among the bits ${first} to ${last}: ${count}.`,
+    bitsSet: (first: string, last: string, count: string) =>
+      `Of the bits ${first} to ${last}, ${count} ${count === '1' ? 'is' : 'are'} set.`,
     bitsInAll: (count: string) => `Set in all: ${count}.`,
     estimate: 'Distinct elements, as PFCOUNT estimates them. The standard error is 0.81%.',
     detect: 'Detect',
@@ -113,7 +114,7 @@ export const valuesEn = {
     copyDraft: 'Copy your draft',
     discard: 'Discard',
     save: 'Save',
-    replace: 'Replace with my draft',
+    replace: 'Overwrite',
     typedAs: 'Typed as',
     exactHint: 'In double quotes, with escapes as in redis-cli: "a\\r\\n\\xff".',
     oneLineHint: 'The indents are only for editing. It is saved in one line, as it was stored.',
