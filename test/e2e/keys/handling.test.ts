@@ -189,8 +189,10 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
       await page.keyboard.press('Enter')
       await shows('row-problem', 'has changed')
       await picturesOf(page, 'row-edit')
+      // Escape reads the list again. The next change must come after that.
+      await shop.client.lset('list', 0, 'theirs again')
       await press('row-draft', 'Escape')
-      await shows('member-row', 'theirs')
+      await shows('member-row', 'theirs again')
       await shop.client.lpop('list')
       await press('row-remove')
       await page.getByText('It has changed on the server meanwhile').waitFor()
