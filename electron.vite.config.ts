@@ -208,6 +208,9 @@ export default defineConfig({
         input: { index: at('src-renderer/index.html') },
         checks: { bundlerTimings: false },
         output: {
+          // Compression moves each function with one caller into that caller. The root component then holds most of the page, and V8
+          // parses all of that again at its first call, for 50 ms. Without it the first page is 3 % larger.
+          minify: { compress: false },
           codeSplitting: {
             groups: [
               // Svelte creates an Error as it loads. With a debugger attached, V8 then parses that whole chunk again.

@@ -15,15 +15,18 @@
   function attachScreen(host: HTMLElement) {
     return untrack(() => {
       const { tabId } = tab
-      const view = new TerminalScreenView(host, {
+      const view = new TerminalScreenView({
         theme: terminalTheme(app.theme.shown),
         label: text.label(tab.label),
         input: (data) => terminals.input(tabId, data),
         resize: (columns, rows) => terminals.resize(tabId, columns, rows),
       })
       const forget = app.screens.add(tabId, view)
-      // Opening the screen and fitting it would be one long task.
-      const timer = setTimeout(() => begin(view))
+      // Making the screen, opening it and fitting it would be one long task.
+      let timer = setTimeout(() => {
+        view.open(host)
+        timer = setTimeout(() => begin(view))
+      })
       return () => {
         clearTimeout(timer)
         forget()

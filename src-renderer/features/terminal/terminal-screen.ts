@@ -25,14 +25,14 @@ const MAX_HELD_CHARS = 1024 * 1024
 export class TerminalScreenView implements TerminalScreen {
   readonly #terminal: Terminal
   readonly #fit = new FitAddon()
-  readonly #observer: ResizeObserver
+  readonly #observer = new ResizeObserver(() => this.#fitSoon())
   readonly #options: ScreenOptions
   #undrawnChars = 0
   #held = ''
   #onSized: ((columns: number, rows: number) => void) | undefined
   #resizeTimer: ReturnType<typeof setTimeout> | undefined
 
-  constructor(host: HTMLElement, options: ScreenOptions) {
+  constructor(options: ScreenOptions) {
     this.#options = options
     this.#terminal = new Terminal({
       theme: options.theme,
@@ -57,15 +57,17 @@ export class TerminalScreenView implements TerminalScreen {
     // Server output must not resize, move or query the window either (XTWINOPS).
     this.#terminal.parser.registerCsiHandler({ final: 't' }, () => true)
     this.#terminal.loadAddon(this.#fit)
-    allowCellStyles()
-    withAdoptedStyles(() => this.#terminal.open(host))
-    const { textarea } = this.#terminal
-    textarea?.setAttribute('aria-label', options.label)
-    if (textarea !== undefined) takeTextWithoutKeys(textarea, (text) => this.#terminal.input(text))
     this.#terminal.onData((data) => options.input(data))
     this.#terminal.onBinary((data) => options.input(data))
     this.#terminal.attachCustomKeyEventHandler((event) => this.#handleKey(event))
-    this.#observer = new ResizeObserver(() => this.#fitSoon())
+  }
+
+  open(host: HTMLElement): void {
+    allowCellStyles()
+    withAdoptedStyles(() => this.#terminal.open(host))
+    const { textarea } = this.#terminal
+    textarea?.setAttribute('aria-label', this.#options.label)
+    if (textarea !== undefined) takeTextWithoutKeys(textarea, (text) => this.#terminal.input(text))
     this.#observer.observe(host)
   }
 
