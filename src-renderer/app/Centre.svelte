@@ -14,7 +14,6 @@
   import HomeView from '../features/home/HomeView.svelte'
   import KeysView from '../features/keys/KeysView.svelte'
   import LabView from '../features/lab/LabView.svelte'
-  import ProxyView from '../features/proxy/ProxyView.svelte'
   import SlotsView from '../features/slots/SlotsView.svelte'
   import ConnectionMarks from './rail/ConnectionMarks.svelte'
   import StartView from '../features/sandbox/StartView.svelte'
@@ -43,9 +42,12 @@
 </script>
 
 <!-- Views that few visits need stay out of the first page. -->
-{#snippet onDemand(loading: Promise<{ default: Component }>)}
+{#snippet onDemand<Props extends Record<string, unknown>>(
+  loading: Promise<{ default: Component<Props> }>,
+  props: Props,
+)}
   {#await loading then { default: View }}
-    <View />
+    <View {...props} />
   {:catch error}
     <EmptyState icon="alert" title={text.notLoaded} hint={String(error)} />
   {/await}
@@ -97,15 +99,15 @@
     {:else if layout.view === 'lookup'}
       <LabView />
     {:else if layout.view === 'deploy'}
-      {@render onDemand(import('../features/deploy/DeployView.svelte'))}
+      {@render onDemand(import('../features/deploy/DeployView.svelte'), {})}
     {:else if layout.view === 'drills'}
-      {@render onDemand(import('../features/drills/DrillsView.svelte'))}
+      {@render onDemand(import('../features/drills/DrillsView.svelte'), {})}
     {:else if layout.view === 'lessons'}
       <LessonsView />
     {:else if app.loaded && app.connections.selected === undefined}
       <StartView />
     {:else if layout.view === 'proxy' && app.connections.selected !== undefined}
-      <ProxyView connection={app.connections.selected} />
+      {@render onDemand(import('../features/proxy/ProxyView.svelte'), { connection: app.connections.selected })}
     {:else if layout.view === 'keys' && app.connections.selected !== undefined}
       <KeysView connection={app.connections.selected} />
     {:else if layout.view === 'figures' && app.connections.selected !== undefined}
