@@ -38,7 +38,7 @@ export function appended(text: Text | undefined, piece: string): Text {
 export class CodeEditor {
   readonly #view: EditorView
   readonly #lock = new Compartment()
-  readonly #jsonTimer: ReturnType<typeof setTimeout> | undefined
+  #jsonTimer: ReturnType<typeof setTimeout> | undefined
 
   /** It lives in a shadow root, where its styles need no `<style>` element, which the page's security policy forbids. */
   constructor(host: HTMLElement, options: EditorOptions) {
@@ -49,9 +49,17 @@ export class CodeEditor {
     const extensions = [this.#lock.of([]), undone, extensionsOf(options, language.of([]))]
     const state = EditorState.create({ doc, extensions, ...(earlier && { selection: earlier.selection }) })
     this.#view = new EditorView({ state, root, parent: root })
-    // The first parse is a task of its own.
-    if (options.isJson === true)
-      this.#jsonTimer = setTimeout(() => this.#view.dispatch({ effects: language.reconfigure(jsonExtensions()) }))
+    if (options.isJson === true) this.#addJson(language)
+  }
+
+  /** The first parse is a task of its own, and so is drawing what it has found. */
+  #addJson(language: Compartment): void {
+    const parsing = json()
+    const use = (extension: Extension): void => this.#view.dispatch({ effects: language.reconfigure(extension) })
+    this.#jsonTimer = setTimeout(() => {
+      use(parsing)
+      this.#jsonTimer = setTimeout(() => use([parsing, jsonAids()]))
+    })
   }
 
   get state(): EditorState {
@@ -59,6 +67,7 @@ export class CodeEditor {
   }
 
   set isLocked(isLocked: boolean) {
+    if (isLocked === this.state.readOnly) return
     this.#view.dispatch({ effects: this.#lock.reconfigure(EditorState.readOnly.of(isLocked)) })
   }
 
@@ -123,8 +132,8 @@ function passFile(event: DragEvent, options: EditorOptions): boolean {
   return true
 }
 
-function jsonExtensions(): Extension {
-  return [json(), syntaxHighlighting(HIGHLIGHTS), foldGutter(), bracketMatching(), indentOnInput(), shownEscapes]
+function jsonAids(): Extension {
+  return [syntaxHighlighting(HIGHLIGHTS), foldGutter(), bracketMatching(), indentOnInput(), shownEscapes]
 }
 
 function extensionsOf(options: EditorOptions, language: Extension): Extension {
