@@ -12,6 +12,8 @@ import type { NodeAddress } from '../shared/address.ts'
 import { withTimeout } from '../shared/timeout.ts'
 import { noteOwnSocket } from '../client/own-sockets.ts'
 import { english } from '../shared/message.ts'
+import { DirectOutput } from './direct-output.ts'
+import { atEndOfTurn } from './end-of-turn.ts'
 import { Fifo } from './fifo.ts'
 import { commandsOf, type Greeting } from './greeting.ts'
 import { decoded, errorReply, isError, messageOf } from './replies.ts'
@@ -22,6 +24,8 @@ const SILENCE_MS = 2000
 /** More is written at once, without a wait for the end of the turn. */
 const MAX_GATHERED_BYTES = 256 * 1024
 const LINK_BYTES = 4096
+/** All links read into it. A stream would allocate as much for each reply. */
+const INPUT = Buffer.allocUnsafeSlow(64 * 1024)
 const CERTIFICATE_LOGIN = errorReply(
   'ERR A node takes the certificate of the proxy for a login, and has no RESET to end it. Give the proxy another certificate, or lend its login.',
 )
@@ -83,6 +87,7 @@ export class NodeLink {
   readonly #loginKeeper: LoginKeeper | undefined
   #cutter = new ReplyCutter()
   #stream: NodeStream | undefined
+  #writer: DirectOutput | undefined
   #isOpen = false
   #isPaused = false
   #isEnding = false
@@ -141,7 +146,7 @@ export class NodeLink {
 
   #write(args: readonly Bytes[], waiter: Waiter | undefined): void {
     if (waiter !== undefined) this.#waiters.push(waiter)
-    if (this.#output === '') setImmediate(this.#flush)
+    if (this.#output === '') atEndOfTurn(this.#flush)
     this.#output += requestBytes(args)
     if (this.#output.length > MAX_GATHERED_BYTES) this.#flush()
   }
@@ -199,7 +204,11 @@ export class NodeLink {
   async #open(path: NetworkPath, greeting: Greeting): Promise<void> {
     const { address } = this
     if (path.isForeign(address)) throw new ConnectFailure('foreign', address, '')
-    const stream = await path.dial(address, CONNECT_TIMEOUT_MS)
+    const callback = (sizeBytes: number): true => {
+      this.#receive(INPUT.latin1Slice(0, sizeBytes))
+      return true
+    }
+    const stream = await path.dial(address, CONNECT_TIMEOUT_MS, { buffer: INPUT, callback })
     if (this.isClosed) return void stream.destroy()
     this.#listenTo(stream)
     for (const args of commandsOf(greeting)) {
@@ -235,9 +244,10 @@ export class NodeLink {
 
   #listenTo(stream: NodeStream): void {
     this.#stream = stream
+    this.#writer = new DirectOutput(stream)
     if (stream instanceof Socket) noteOwnSocket(stream, this.address)
     stream.setKeepAlive(true, CONNECT_TIMEOUT_MS)
-    stream.on('data', (chunk: Buffer) => this.#receive(chunk))
+    stream.on('data', (chunk: Buffer) => this.#receive(chunk.latin1Slice()))
     stream.on('drain', this.#onTraffic)
     stream.on('error', (error) => this.close(failureOfError(error, this.address)))
     stream.on('close', () => this.close(new ConnectFailure('lost', this.address, clientMessages.closedByServer)))
@@ -258,14 +268,14 @@ export class NodeLink {
 
   readonly #flush = (): void => {
     if (this.#output === '' || this.isClosed) return
-    if (this.#isOpen) this.#stream!.write(this.#output, 'latin1')
+    if (this.#isOpen) this.#writer!.write(this.#output)
     else this.#early.push(this.#output)
     this.#output = ''
   }
 
-  #receive(chunk: Buffer): void {
+  #receive(chunk: Bytes): void {
     try {
-      this.#cutter.push(chunk.latin1Slice(), this.#deliver)
+      this.#cutter.push(chunk, this.#deliver)
     } catch (error) {
       this.close(failureOfError(error, this.address))
     }

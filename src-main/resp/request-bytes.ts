@@ -1,10 +1,13 @@
 import type { Bytes } from '../shared/bytes.ts'
 
+/** By the length of a short argument: all between it and what comes before. Each piece of a joined string is an object until it is written. */
+const SEPARATORS = Array.from({ length: 256 }, (_, length) => ['\r\n$', length, '\r\n'].join(''))
+
 /** A command as a RESP array of bulk strings, as clients and replication streams send it. */
 export function requestBytes(args: readonly Bytes[]): Bytes {
-  let out = `*${args.length}\r\n`
-  for (const arg of args) out += `$${arg.length}\r\n${arg}\r\n`
-  return out
+  let out = `*${args.length}`
+  for (const arg of args) out += (SEPARATORS[arg.length] ?? `\r\n$${arg.length}\r\n`) + arg
+  return `${out}\r\n`
 }
 
 /** Stands for the key in a command that has further words after it. No byte string has this character. */

@@ -1,4 +1,4 @@
-import { connect, type Socket } from 'node:net'
+import { connect, type OnReadOpts, type Socket } from 'node:net'
 
 /** How long an address may take before the next one is tried in parallel (RFC 8305, 5). */
 const HEAD_START_MS = 250
@@ -8,7 +8,12 @@ const HEAD_START_MS = 250
  * `autoSelectFamily` does cancel them, after 250 ms, so on a slow network only the last address gets a real chance.
  * @throws the error of the first failed attempt when all addresses have failed
  */
-export function firstToAnswer(hosts: readonly string[], port: number, signal: AbortSignal): Promise<Socket> {
+export function firstToAnswer(
+  hosts: readonly string[],
+  port: number,
+  signal: AbortSignal,
+  onread?: OnReadOpts,
+): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const open = new Set<Socket>()
     const waiting = [...hosts]
@@ -27,7 +32,7 @@ export function firstToAnswer(hosts: readonly string[], port: number, signal: Ab
       clearTimeout(headStart)
       const host = waiting.shift()
       if (host === undefined) return
-      const socket = connect({ host, port })
+      const socket = connect({ host, port, onread })
       open.add(socket)
       socket.once('connect', () => {
         socket.off('error', onError)

@@ -1,3 +1,4 @@
+import type { OnReadOpts } from 'node:net'
 import { isLoopback, sameAddress, type NodeAddress } from '../../shared/address.ts'
 import { isThisMachine } from '../../shared/system/this-machine.ts'
 import type { Credentials, TlsSettings } from '../credentials.ts'
@@ -75,11 +76,17 @@ export class NetworkPath {
     this.#trustsAnnounced = trustsAnnounced
   }
 
-  /** Opens a stream to a node. @throws ConnectFailure */
-  async dial(announced: NodeAddress, timeoutMs: number): Promise<NodeStream> {
+  /**
+   * Opens a stream to a node.
+   * @param onread gets the input of a plain TCP connection, in place of its 'data' events
+   * @throws ConnectFailure
+   */
+  async dial(announced: NodeAddress, timeoutMs: number, onread?: OnReadOpts): Promise<NodeStream> {
     const actual = this.natMap.actualOf(announced)
     const stream =
-      this.#tunnel === undefined ? await openTcp(actual, timeoutMs) : await this.#tunnel.forward(actual, timeoutMs)
+      this.#tunnel === undefined
+        ? await openTcp(actual, timeoutMs, this.speaksTls ? undefined : onread)
+        : await this.#tunnel.forward(actual, timeoutMs)
     if (this.#tls === undefined) return stream
     // Loading TLS takes a fifth of the time in which a short command starts.
     const { secured } = await import('./tls-layer.ts')

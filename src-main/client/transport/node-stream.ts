@@ -1,5 +1,5 @@
 import { lookup } from 'node:dns/promises'
-import { connect, type Socket } from 'node:net'
+import { connect, type OnReadOpts, type Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { failureOfError } from '../connect-failure.ts'
 import type { NodeAddress } from '../../shared/address.ts'
@@ -47,13 +47,13 @@ export function abort(stream: NodeStream): void {
 }
 
 /** Connects over TCP, or to a Unix socket if the host is a path. @throws ConnectFailure also after `timeoutMs` */
-export async function openTcp(address: NodeAddress, timeoutMs: number): Promise<Socket> {
+export async function openTcp(address: NodeAddress, timeoutMs: number, onread?: OnReadOpts): Promise<Socket> {
   const { host, port } = address
   if (host.startsWith('/')) return opened(connect({ path: host }), 'connect', address, timeoutMs)
   const late = new AbortController()
   const timer = setTimeout(() => late.abort(timedOut()), timeoutMs)
   try {
-    const socket = await firstToAnswer(await addressesOf(host, late.signal), port, late.signal)
+    const socket = await firstToAnswer(await addressesOf(host, late.signal), port, late.signal, onread)
     socket.setNoDelay(true)
     tcpSockets.set(socket, socket)
     return socket

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net'
 import type { Bytes } from '../../shared/bytes.ts'
+import { DirectOutput } from '../direct-output.ts'
 import { Fifo } from '../fifo.ts'
-import { DirectOutput } from './direct-output.ts'
 import { sizeBytesOf } from './memory-budget.ts'
 
 const MAX_GATHERED_BYTES = 64 * 1024

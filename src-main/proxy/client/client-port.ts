@@ -1,5 +1,4 @@
 import type { Socket } from 'node:net'
-import { asciiLower } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { DirectInput } from '../../engine/client/direct-input.ts'
 import { ProtocolError, type RequestLimits } from '../../resp/request-decoder.ts'
@@ -10,6 +9,7 @@ import { ClientInput } from './client-input.ts'
 import { ClientLinks } from './client-links.ts'
 import { ClientOutput, type Turn, type TurnSeries } from './client-output.ts'
 import type { ClosingClient, ClosingClients, Ticket } from './closing-clients.ts'
+import { commandNameOf } from './command-names.ts'
 import type { MemoryBudget, MemoryUser } from './memory-budget.ts'
 import { Presence } from './presence.ts'
 import type { RunningTime } from './running-time.ts'
@@ -343,7 +343,7 @@ export class ClientPort implements MemoryUser, ClosingClient {
       if (args === undefined || (this.isFull && !(this.#session!.forwardsAll && this.#isReadingSlowly))) return
       // Sending it would copy it again.
       if (this.#input.heldBytes > MAX_OPEN_BYTES && !this.#fitsBudget()) return
-      const name = asciiLower(args[0]!)
+      const name = commandNameOf(args[0]!)
       // A web page can post to a local port. Redis drops such connections, too (securityWarningCommand).
       if (name === 'post' || name === 'host:') return this.close()
       if (this.#waitsForClosing(args) || !this.#session!.take(name, args)) return

@@ -106,7 +106,8 @@ export class PendingRequest implements Attempt, Waiter {
       this.#write.node = this.node
       sender.parts.writeOrder.add(this.#write)
     }
-    this.inOrder(link, () => this.#sendOn(link))
+    if (this.#write === undefined) this.#sendOn(link)
+    else this.inOrder(link, () => this.#sendOn(link))
   }
 
   attempt(): Promise<PendingRequest> {

@@ -105,18 +105,29 @@ export class Pipeline {
       const { request } = flight
       if (request.outcome === undefined) return
       const reply = finalReplyOf(request) ?? request.hopelessReply()
-      if (reply !== undefined && request.command.name.startsWith('eval'))
+      if (reply === undefined) {
+        if (!this.#settleTurnedAway(request)) return
+        continue
+      }
+      this.#awaited = undefined
+      if (request.command.name.startsWith('eval'))
         this.#forwarder.parts.scripts.noteReply(request.command.name, request.command.args, reply)
-      const later = reply === undefined ? this.#laterOnSameKey(request) : []
-      if ((this.#awaited = later.findLast(({ outcome }) => outcome === undefined)) !== undefined) return
-      // Sent again now, it would undo a write that comes after it.
-      const isOvertaken = later.some(({ outcome }) => typeof outcome === 'string' && !isError(outcome))
-      const mayBeOvertaken = later.some(
-        ({ outcome, command }) => typeof outcome === 'object' && outcome.wasSent && !command.isRead,
-      )
-      if (reply === undefined && !isOvertaken && !mayBeOvertaken) return this.#retry(request)
-      this.#land(reply ?? (isOvertaken ? OVERTAKEN : request.lastReply()))
+      this.#land(reply)
     }
+  }
+
+  /** Sends the first command again, or fails it. @returns false while it waits for a later command's outcome */
+  #settleTurnedAway(request: PendingRequest): boolean {
+    const later = this.#laterOnSameKey(request)
+    if ((this.#awaited = later.findLast(({ outcome }) => outcome === undefined)) !== undefined) return false
+    // Sent again now, it would undo a write that comes after it.
+    const isOvertaken = later.some(({ outcome }) => typeof outcome === 'string' && !isError(outcome))
+    const mayBeOvertaken = later.some(
+      ({ outcome, command }) => typeof outcome === 'object' && outcome.wasSent && !command.isRead,
+    )
+    if (isOvertaken || mayBeOvertaken) this.#land(isOvertaken ? OVERTAKEN : request.lastReply())
+    else this.#retry(request)
+    return true
   }
 
   #laterOnSameKey(first: PendingRequest): PendingRequest[] {
@@ -142,7 +153,10 @@ export class Pipeline {
   #land(reply: Bytes): void {
     const { request, turn } = this.#flights.shift()!
     if (isTouchy(request.command)) this.#touchySlots.delete(request.command.slot as number)
-    if (this.#flights.size === 0) [this.#isTroubled, this.#newest] = [false, undefined]
+    if (this.#flights.size === 0) {
+      this.#isTroubled = false
+      this.#newest = undefined
+    }
     request.release()
     this.#forwarder.port.answer(turn, reply)
   }

@@ -2,7 +2,7 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { errorReply } from '../replies.ts'
 import type { ChangeKind } from './change.ts'
 import { LaterWrites } from './later-writes.ts'
-import type { Write, Writer } from './write.ts'
+import type { Write } from './write.ts'
 
 export const OVERTAKEN_BY_OTHER = errorReply(
   'TRYAGAIN This command has had to wait, and could now overwrite what another client has written since. It has not run.',
@@ -40,8 +40,8 @@ type Place = Bytes | number
  * Each write is checked here in the moment before it is sent.
  */
 export class WriteOrder {
-  /** The writes that are under way or being retried, by place and writer, in the order of their arrival. */
-  readonly #open = new Map<Place, Map<Writer, Write[]>>()
+  /** The writes that are under way or being retried, by place. Each writer has a list, in the order of their arrival. */
+  readonly #open = new Map<Place, Write[][]>()
   readonly #later: LaterWrites
 
   constructor(sizeBytes: number) {
@@ -52,10 +52,10 @@ export class WriteOrder {
     if (write.isListed) return
     write.isListed = true
     for (const place of placesOf(write)) {
-      let byWriter = this.#open.get(place)
-      if (byWriter === undefined) this.#open.set(place, (byWriter = new Map<Writer, Write[]>()))
-      const own = byWriter.get(write.writer)
-      if (own === undefined) byWriter.set(write.writer, [write])
+      const lists = this.#open.get(place)
+      const own = lists?.find((list) => list[0]!.writer === write.writer)
+      if (lists === undefined) this.#open.set(place, [[write]])
+      else if (own === undefined) lists.push([write])
       else if (write.arrivedAtMs < own.at(-1)!.arrivedAtMs) own.unshift(write)
       else own.push(write)
     }
@@ -66,10 +66,11 @@ export class WriteOrder {
     write.isListed = false
     write.noteChange()
     for (const place of placesOf(write)) {
-      const byWriter = this.#open.get(place)!
-      const own = byWriter.get(write.writer)!
+      const lists = this.#open.get(place)!
+      const at = lists.findIndex((list) => list[0]!.writer === write.writer)
+      const own = lists[at]!
       if (own.length > 1) own.splice(own.indexOf(write), 1)
-      else if (byWriter.size > 1) byWriter.delete(write.writer)
+      else if (lists.length > 1) lists.splice(at, 1)
       else this.#open.delete(place)
     }
   }
@@ -92,7 +93,7 @@ export class WriteOrder {
     if (isLate && this.#isOvertaken(write)) return 'overtaken'
     let earlier: Write | undefined
     for (const place of write.isFlush ? this.#open.keys() : [...write.keys, slotOf(write), WHOLE_NODE]) {
-      for (const others of this.#open.get(place)?.values() ?? []) {
+      for (const others of this.#open.get(place) ?? []) {
         if (others[0]!.writer === write.writer) continue
         const later = isLate ? sentAfter(write, others) : undefined
         if (later !== undefined) return later.isStalled ? 'overtaken' : later

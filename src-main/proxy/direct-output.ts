@@ -1,6 +1,6 @@
 import { writeSync } from 'node:fs'
-import type { Socket } from 'node:net'
-import type { Bytes } from '../../shared/bytes.ts'
+import type { Duplex } from 'node:stream'
+import type { Bytes } from '../shared/bytes.ts'
 
 /** Longer texts are rare, and seldom fit into the system's buffer at once. */
 const MAX_DIRECT_BYTES = 16 * 1024
@@ -15,10 +15,10 @@ interface WithHandle {
  * the proxy spends on a command.
  */
 export class DirectOutput {
-  readonly #socket: Socket
+  readonly #socket: Duplex
   readonly #fd: number
 
-  constructor(socket: Socket) {
+  constructor(socket: Duplex) {
     this.#socket = socket
     this.#fd = 'encrypted' in socket ? -1 : ((socket as WithHandle)._handle?.fd ?? -1)
   }
