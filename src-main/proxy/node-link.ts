@@ -170,11 +170,10 @@ export class NodeLink {
     if (this.#isOpen) this.#stream!.end()
   }
 
+  /** Reading stops only after the next chunk. Until then the link notices when the node closes it, and takes no further command. */
   setPaused(isPaused: boolean): void {
     this.#isPaused = isPaused
-    if (!this.#isOpen) return
-    if (isPaused) this.#stream!.pause()
-    else this.#stream!.resume()
+    if (this.#isOpen && !isPaused) this.#stream!.resume()
   }
 
   /** For a node that the cluster has given up. One that has only lost its slots still answers, and its link stays. */
@@ -229,7 +228,6 @@ export class NodeLink {
     await path.refuseStray(address, greeting.renewed)
     if (this.isClosed) return
     this.#isOpen = true
-    this.setPaused(this.#isPaused)
     for (const part of this.#early.splice(0)) stream.write(part, 'latin1')
     if (this.#isEnding) stream.end()
   }
@@ -279,6 +277,7 @@ export class NodeLink {
     } catch (error) {
       this.close(failureOfError(error, this.address))
     }
+    if (this.#isOpen && this.#isPaused) this.#stream!.pause()
     this.#onTraffic()
   }
 
