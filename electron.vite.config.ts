@@ -209,7 +209,7 @@ export default defineConfig({
         checks: { bundlerTimings: false },
         output: {
           // Compression moves each function with one caller into that caller. The root component then holds most of the page, and V8
-          // parses all of that again at its first call, for 50 ms. Without it the first page is 3 % larger.
+          // parses all of that again at its first call, for 50 ms. Without it the first page is 4 % larger.
           minify: { compress: false },
           codeSplitting: {
             groups: [
