@@ -19,7 +19,7 @@ import type { CliIo } from './io.ts'
 import { ProgressLine } from './progress-line.ts'
 import { untilSignalled } from './until-signalled.ts'
 import { wholeNumber } from './whole-number.ts'
-import { keepHeapSmall } from './young-generation.ts'
+import { keepHeapSmall } from './heap-growth.ts'
 
 interface CompareOptions {
   readonly counts?: boolean

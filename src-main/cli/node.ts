@@ -14,7 +14,7 @@ import type { CliIo } from './io.ts'
 import { reportToStarter, startDaemon, takeDaemonOrder } from './daemon.ts'
 import { writePidFile } from './node-pid-file.ts'
 import { Supervisor } from './node-supervisor.ts'
-import { keepYoungGenerationSmall } from './young-generation.ts'
+import { keepYoungGenerationSmall } from './heap-growth.ts'
 
 const USAGE = `Usage: slotscope node [/path/to/redis.conf] [options] [-]
        slotscope node --port 7777 --cluster-enabled yes

@@ -16,7 +16,7 @@ import type { CliIo } from './io.ts'
 import { tellFailure } from './target-options.ts'
 import { untilSignalled } from './until-signalled.ts'
 import { wholeNumber } from './whole-number.ts'
-import { keepYoungGenerationSmall } from './young-generation.ts'
+import { keepYoungGenerationSmall } from './heap-growth.ts'
 
 interface Options extends ClusterOptions {
   readonly port: number

@@ -11,7 +11,7 @@ import type { CliIo } from './io.ts'
 import { ProgressLine } from './progress-line.ts'
 import { sizesText } from './sizes-text.ts'
 import { wholeNumber } from './whole-number.ts'
-import { keepYoungGenerationSmall } from './young-generation.ts'
+import { keepYoungGenerationSmall } from './heap-growth.ts'
 
 interface SizesOptions {
   readonly shards: number

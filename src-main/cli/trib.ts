@@ -3,7 +3,7 @@ import type { TribConsole } from '../trib/command-line/console.ts'
 import { runTrib } from '../trib/command-line/run.ts'
 import type { CliIo } from './io.ts'
 import { processConsole } from './trib-console.ts'
-import { keepHeapSmall } from './young-generation.ts'
+import { keepHeapSmall } from './heap-growth.ts'
 
 const restartNode: RestartNode = async (...args) =>
   (await import('../sandbox/restart-member.ts')).restartMember(...args)

@@ -6,6 +6,7 @@ import { historyPath } from '../terminal/history-file.ts'
 import { openInBrowser } from '../web/browser.ts'
 import { LOOPBACK_HOSTS, startWebShell, type WebShell } from '../web/web-shell.ts'
 import { quietProgram, runProgram } from './arguments.ts'
+import { collectLessOften } from './heap-growth.ts'
 import type { CliIo } from './io.ts'
 import { promptTrib } from './trib-prompt.ts'
 import { untilSignalled } from './until-signalled.ts'
@@ -58,6 +59,7 @@ export async function serveUntilSignalled(options: WebOptions, io: CliIo): Promi
     )
     return 1
   }
+  collectLessOften()
   const { signalled, cancel } = untilSignalled()
   const services = createServices({
     version: SLOTSCOPE_VERSION,

@@ -10,7 +10,7 @@ import { sandboxMessages } from '../messages.ts'
 import { SandboxRefusal } from '../refusal.ts'
 import type { NodeEndListener, NodeSpec } from './node-host.ts'
 
-/** The same as for `slotscope node` (cli/young-generation.ts): three times V8's semi-space of 4 MB. Without a limit it would grow to 192 MB. */
+/** The same as for `slotscope node` (cli/heap-growth.ts): three times V8's semi-space of 4 MB. Without a limit it would grow to 192 MB. */
 const YOUNG_GENERATION_MB = 12
 
 type Waiter = PromiseWithResolvers<void>

@@ -15,3 +15,11 @@ export function keepHeapSmall(): void {
   keepYoungGenerationSmall()
   setFlagsFromString('--heap-growing-percent=20')
 }
+
+/**
+ * For the app, which must answer its page at once. V8 would collect the whole heap after every 8 MB of growth, and on two cores its helper
+ * threads then take the app's turn. With this the heap may double between two collections.
+ */
+export function collectLessOften(): void {
+  setFlagsFromString('--heap-growing-percent=100')
+}
