@@ -78,7 +78,7 @@
     onchange={({ currentTarget }) => selectAllOrNone(currentTarget)}
     indeterminate={results.selected.size > 0 && results.selected.size < (view?.keyCount ?? 0)}
   />
-  <strong class="truncate" title={count} data-testid="keys-count" data-state={view?.state}>{count ?? ''}</strong>
+  <strong data-testid="keys-count" data-state={view?.state}>{count ?? ''}</strong>
   <div class="segmented" role="group" aria-label={text.arrangement}>
     {#each ARRANGEMENTS as each (each)}
       <button
@@ -218,6 +218,18 @@
     flex: 1;
     font-weight: 600;
     font-variant-numeric: tabular-nums;
+  }
+
+  .head {
+    container-type: inline-size;
+  }
+
+  /* Two small lines fit beside the buttons. Cut short, "so far" would go, and a part would read like the whole. */
+  @container (width < 420px) {
+    strong {
+      font-size: var(--text-small);
+      line-height: 1.1;
+    }
   }
 
   .icon-button:disabled {

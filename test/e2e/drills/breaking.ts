@@ -25,7 +25,7 @@ export async function lookAt(page: Page, name: string): Promise<void> {
   ] as const
   for (const look of [...(IS_FULL || PICTURES !== undefined ? others : []), LOOK]) {
     await changeLook(page, look)
-    await screenshot(page, `${name}-${look.width}-${look.locale.slice(0, 2)}`)
+    await screenshot(page, `${name}-${look.width}-${look.colorScheme}-${look.locale.slice(0, 2)}`)
     expect(
       await page
         .locator('main header, #view-panel .scroll:not(:has(> table))')

@@ -56,7 +56,7 @@
                 <bdi>{name}</bdi>
               </button>
             </td>
-            <td class="mono" title={lastDeliveredId}>{lastDeliveredId}</td>
+            <td class="mono id">{lastDeliveredId}</td>
             <td class="number">{formatCount(consumerCount)}</td>
             <td class="number short">{formatCount(pendingCount)}</td>
             <td class="number short">{lag === undefined ? i18n.messages.app.unknown : formatCount(lag)}</td>
@@ -97,5 +97,11 @@
 
   th.number.wide {
     width: 92px;
+  }
+
+  /* IDs differ at their end. */
+  td.mono.id {
+    overflow-wrap: anywhere;
+    white-space: normal;
   }
 </style>
