@@ -81,6 +81,8 @@ export class FunctionLibraries {
 
   /** Adds libraries as FUNCTION RESTORE does: all of them, or none if one is refused. @throws ReplyError with the reason. */
   restore(sources: readonly Bytes[], policy: RestorePolicy): void {
+    // Every full sync and every load of a file comes here, and a Lua machine takes 10 to 30 ms to start.
+    if (sources.length === 0 && this.libraries.size === 0) return
     this.reloadIfLost()
     this.adoptLoaded(namedSources(sources), (added) => {
       if (policy === 'flush') return [...this.libraries.keys()]

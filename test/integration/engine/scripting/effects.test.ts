@@ -72,6 +72,27 @@ describe('the effects of scripts', () => {
     expect(await replica.call('FUNCTION', 'LIST', 'LIBRARYNAME', 'before')).toContain('before')
   })
 
+  it('a full synchronization without libraries starts no Lua machine, and removes those that the replica had', async () => {
+    const [bare, fresh, used] = [
+      await EmbeddedServer.start('--repl-diskless-sync-delay', '0'),
+      await EmbeddedServer.start(),
+      await EmbeddedServer.start(),
+    ]
+    try {
+      await used.call('FUNCTION', 'LOAD', "#!lua name=own\nredis.register_function('own', function() return 1 end)")
+      for (const each of [fresh, used]) {
+        await each.call('REPLICAOF', '127.0.0.1', String(bare.node.port))
+        await until('it follows', async () =>
+          (await each.call('INFO', 'replication')).includes('master_link_status:up'),
+        )
+        expect(await each.call('FUNCTION', 'LIST')).toBe('*0\r\n')
+      }
+      expect(await fresh.call('INFO', 'memory')).toContain('used_memory_vm_functions:0\r\n')
+    } finally {
+      for (const each of [fresh, used, bare]) await each.stop()
+    }
+  })
+
   it('a replica refuses what writes, by what the script says and by what it does', async () => {
     expect(await replica.eval("return redis.call('set','x',1)")).toMatch(
       /^-READONLY You can't write against a read only replica\. script: /,
