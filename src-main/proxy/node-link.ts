@@ -13,7 +13,6 @@ import { withTimeout } from '../shared/timeout.ts'
 import { noteOwnSocket } from '../client/own-sockets.ts'
 import { english } from '../shared/message.ts'
 import { DirectOutput } from './direct-output.ts'
-import { atEndOfTurn } from './end-of-turn.ts'
 import { Fifo } from './fifo.ts'
 import { commandsOf, type Greeting } from './greeting.ts'
 import { decoded, errorReply, isError, messageOf } from './replies.ts'
@@ -146,7 +145,7 @@ export class NodeLink {
 
   #write(args: readonly Bytes[], waiter: Waiter | undefined): void {
     if (waiter !== undefined) this.#waiters.push(waiter)
-    if (this.#output === '') atEndOfTurn(this.#flush)
+    if (this.#output === '') setImmediate(this.#flush)
     this.#output += requestBytes(args)
     if (this.#output.length > MAX_GATHERED_BYTES) this.#flush()
   }
