@@ -40,6 +40,11 @@ export class CommandTable {
     return [...this.commands.keys()]
   }
 
+  /** As the server calls it, such as `config|set`; undefined for an unknown command. */
+  nameOf(args: readonly Bytes[]): string | undefined {
+    return this.find(args)?.name
+  }
+
   /** The flags the server gives a command ("write", "readonly", "movablekeys"…); empty for an unknown command. */
   flagsOf(args: readonly Bytes[]): ReadonlySet<string> {
     return this.find(args)?.flags ?? new Set()

@@ -21,7 +21,7 @@ export interface PlanSummary {
   readonly commandCount: number
   /** Those that may change something. */
   readonly writeCount: number
-  /** The first of them, cut and without passwords. */
+  /** The first of them and the first use of each further command, cut and without passwords. */
   readonly firstWrites: readonly string[]
   /** The primaries that they go to; undefined if that is not known of all. */
   readonly writtenNodes: readonly NodeLabel[] | undefined

@@ -16,6 +16,8 @@ const LINES_A_TURN = 2000
 /** They have no key, and do the same at any node. */
 const OF_ANY_NODE = /^(ping|echo|time|publish)$/
 const MAX_SHOWN_WRITES = 8
+/** More than any server has that write. */
+const MAX_SHOWN_NAMES = 500
 /** The code of a stored script or function is not known here. */
 const OF_SEVERAL_DATABASES = /^(flushall|swapdb|move|migrate|sflush|trimslots|evalsha|fcall|cluster flushslot)( |$)/
 const IN_SCRIPTS = /\b(select|flushall|swapdb|move|copy|migrate|sflush|trimslots|flushslot)\b/i
@@ -33,12 +35,14 @@ export class CommandPlan {
   readonly router: CommandRouter
   readonly steps: PlanStep[] = []
   readonly problems: LineProblem[] = []
+  /** The first few, and then the first use of each further command: a FLUSHDB must not hide behind many SETs. */
   readonly firstWrites: string[] = []
   problemCount = 0
   commandCount = 0
   writeCount = 0
   changesOtherDatabases = false
   readonly #written = new Set<NodeLabel | undefined>()
+  readonly #shownNames = new Set<Bytes>()
   #transaction: PlanStep | undefined
   /** In the open transaction. */
   #keylessLines: number[] = []
@@ -79,7 +83,7 @@ export class CommandPlan {
     this.commandCount++
     this.changesOtherDatabases ||= mayReachOtherDatabases(name, args)
     if (mayWrite === true) {
-      if (this.writeCount++ < MAX_SHOWN_WRITES) this.firstWrites.push(readableCommand(args))
+      this.#noteWrite(args)
       this.#written.add(this.router.routeOf(command).node)
     }
     const transaction = this.#transaction
@@ -89,6 +93,14 @@ export class CommandPlan {
     if (key === undefined && !OF_ANY_NODE.test(name)) this.#keylessLines.push(line)
     if (key !== undefined && this.router.isCluster && slotOfKeys([transaction.key!, key]) === 'mixed')
       this.#refuse(line, commandsMessages.transactionCrossSlot)
+  }
+
+  #noteWrite(args: Command): void {
+    const name = this.router.nameOf(args)
+    const isNew = !this.#shownNames.has(name) && this.#shownNames.size < MAX_SHOWN_NAMES
+    if (this.writeCount++ >= MAX_SHOWN_WRITES && !isNew) return
+    this.firstWrites.push(readableCommand(args))
+    this.#shownNames.add(name)
   }
 
   #mark(line: number, name: 'multi' | 'exec'): void {

@@ -66,6 +66,11 @@ export class CommandRouter {
     return { args, key: keys[0], mayWrite: refusal !== undefined }
   }
 
+  /** With its subcommand, if the server has listed its commands. */
+  nameOf(args: Command): Bytes {
+    return this.#table.nameOf(args) ?? asciiLower(args[0]!.slice(0, 64))
+  }
+
   get isCluster(): boolean {
     return this.cluster.topology.kind === 'cluster'
   }

@@ -106,6 +106,12 @@ for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2',
         expect(plans[1].firstWrites).toEqual([expect.stringMatching(/^MIGRATE 127.0.0.1 1 a (?!.*secret)/)])
       })
 
+      it('shows each command that writes, however many others come before it', async () => {
+        const sets = Array.from({ length: 20 }, (_, at) => `SET n:${at} v`)
+        const { firstWrites, writeCount } = await check([...sets, 'flushdb', ...sets, 'DEL a', 'DEL b'].join('\n'))
+        expect([firstWrites, writeCount]).toEqual([[...sets.slice(0, 8), 'flushdb', 'DEL a'], 43])
+      })
+
       it('shows letters of any script as letters, and escapes what can’t be seen', async () => {
         const lines = ['RPUSH 用户:1 "李 四" "\\xff" a\u202eb', 'LRANGE 用户:1 0 -1'].join('\n')
         expect((await check(lines)).firstWrites).toEqual([String.raw`RPUSH 用户:1 "李 四" "\xff" "a\xe2\x80\xaeb"`])
