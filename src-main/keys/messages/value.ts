@@ -49,6 +49,8 @@ export const valueMessages = defineMessages('value', {
   wouldEvict: (node: string, free: string, policy: string) =>
     `${node} has ${free} free, and might evict other keys for the copy (${policy}). Nothing was written. To copy it all the same, use Keys › Bulk work.`,
   trimPastEnd: 'The stream has no entry from that ID on, so all would be deleted. To empty it, keep the newest 0.',
+  claimedIsDeleted:
+    'This entry was deleted from the stream, so it can’t be claimed. Acknowledge it to take it off the pending list.',
   copyGone: 'The copy under the new name was gone at once, as on a node that evicts keys. The key keeps its name.',
   streamStateLacking:
     'RESTORE is refused, and other commands can’t copy all of this stream’s pending entries or IDMP state. The key keeps its name.',

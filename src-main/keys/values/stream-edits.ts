@@ -34,19 +34,30 @@ export function applyStreamEdit(line: KeyLine, edit: StreamEdit): Promise<EditOu
         writes: [['XGROUP', 'DELCONSUMER', key, group, consumer]],
       })
     }
-    case 'claim': {
-      const [{ id }, idleMs] = [edit, String(edit.seenIdleMs)]
-      return writeChecked(line, {
-        // XCLAIM drops a pending entry whose message was deleted.
-        checks: [
-          isStream,
-          replyIs(['XRANGE', key, id, id], id, 'gone'),
-          replyIs(['XPENDING', key, group, 'IDLE', idleMs, id, id, '1'], id, 'changed'),
-        ],
-        writes: [['XCLAIM', key, group, bytesFromExact(edit.consumer), idleMs, id, 'JUSTID']],
-      })
-    }
+    case 'claim':
+      return claim(line, group, edit)
   }
+}
+
+async function claim(
+  line: KeyLine,
+  group: Bytes,
+  { id, consumer, seenIdleMs }: Extract<StreamEdit, { kind: 'claim' }>,
+): Promise<EditOutcome> {
+  const [{ key }, idleMs] = [line, String(seenIdleMs)]
+  const outcome = await writeChecked(line, {
+    // XCLAIM drops a pending entry whose message was deleted.
+    checks: [
+      hasType(key, 'stream'),
+      replyIs(['XRANGE', key, id, id], id, 'gone'),
+      replyIs(['XPENDING', key, group, 'IDLE', idleMs, id, id, '1'], id, 'changed'),
+    ],
+    writes: [['XCLAIM', key, group, bytesFromExact(consumer), idleMs, id, 'JUSTID']],
+  })
+  if (outcome !== 'gone') return outcome
+  const [pending] = await line.ask(['XPENDING', key, group, id, id, '1'])
+  if (replyItems(pending)?.length === 1) throw new ValueRefusal(valueMessages.claimedIsDeleted)
+  return outcome
 }
 
 async function trim(

@@ -205,11 +205,12 @@ for (const kind of ['redis-6.2', 'valkey-9'] as const)
         await node.call('xreadgroup', 'group', 'g', 'one', 'count', 2, 'streams', 's', '>')
         await node.call('xgroup', 'createconsumer', 's', 'g', 'idle')
         await node.call('xdel', 's', '2-0')
+        await expect(edit({ kind: 'claim', id: '2-0', consumer: 'two', seenIdleMs: 0 })).rejects.toThrow(/was deleted/)
         expect([
           await edit({ kind: 'removeConsumer', consumer: 'one' }),
           await edit({ kind: 'removeConsumer', consumer: 'idle' }),
           await edit({ kind: 'claim', id: '1-0', consumer: 'two', seenIdleMs: 3_600_000 }),
-          await edit({ kind: 'claim', id: '2-0', consumer: 'two', seenIdleMs: 0 }),
+          await edit({ kind: 'claim', id: '9-0', consumer: 'two', seenIdleMs: 0 }),
           await edit({ kind: 'claim', id: '1-0', consumer: 'two', seenIdleMs: 0 }),
           await pending(),
         ]).toEqual(['changed', 'done', 'changed', 'gone', 'done', ['1-0 two', '2-0 one']])
