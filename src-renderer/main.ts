@@ -7,6 +7,7 @@ import './ui/styles/utilities.css'
 import AppRoot from './app/App.svelte'
 import { connectBridge } from './bridge/connect-bridge.ts'
 import { App } from './app/app-state.svelte.ts'
+import { guardTypedLines } from './ui/typed-line.ts'
 import { ignoreRepeatedInput } from './ui/repeated-input.ts'
 
 const target = document.getElementById('app')
@@ -16,4 +17,10 @@ ignoreRepeatedInput(document)
 Object.defineProperty(navigator, 'scheduling', { value: undefined })
 
 // Running the modules and building the first page are two tasks, since together they take a slow machine a tenth of a second.
-setTimeout(() => mount(AppRoot, { target, props: { app: new App(connectBridge()) } }))
+setTimeout(() => {
+  const app = new App(connectBridge())
+  guardTypedLines(window, () =>
+    app.notices.tell(app.messages.app.enterIgnored, app.messages.app.enterIgnoredHint, 'warn'),
+  )
+  mount(AppRoot, { target, props: { app } })
+})

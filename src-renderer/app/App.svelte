@@ -58,7 +58,9 @@
 
   /** Electron would not ask, but refuse to close. */
   function askBeforeLeaving(event: BeforeUnloadEvent) {
-    if (app.info?.shell === 'web' && (app.evidence.hasPastedText || app.values.hasChangedDrafts)) event.preventDefault()
+    const wouldLose =
+      app.evidence.hasPastedText || app.connections.list.some(({ connectionId }) => app.hasUnsavedText(connectionId))
+    if (app.info?.shell === 'web' && wouldLose) event.preventDefault()
   }
 
   // Only a change of the view counts: a connection may be selected for a moment before its own view is back.

@@ -4,12 +4,10 @@
   import { getApp } from './app-state.svelte.ts'
   import Navigation from './Navigation.svelte'
   import HealthView from '../features/doctor/HealthView.svelte'
-  import LessonsView from '../features/learn/LessonsView.svelte'
   import Inspector from '../features/topology/inspector/Inspector.svelte'
   import ChangeStrip from '../features/change/ChangeStrip.svelte'
   import EmptyState from '../ui/EmptyState.svelte'
   import DrillStrip from '../features/drills/DrillStrip.svelte'
-  import EvidenceView from '../features/evidence/EvidenceView.svelte'
   import MetricsView from '../features/metrics/MetricsView.svelte'
   import HomeView from '../features/home/HomeView.svelte'
   import KeysView from '../features/keys/KeysView.svelte'
@@ -95,7 +93,7 @@
     {#if layout.view === 'home'}
       <HomeView />
     {:else if layout.view === 'evidence'}
-      <EvidenceView />
+      {@render onDemand(import('../features/evidence/EvidenceView.svelte'), {})}
     {:else if layout.view === 'lookup'}
       <LabView />
     {:else if layout.view === 'deploy'}
@@ -103,7 +101,7 @@
     {:else if layout.view === 'drills'}
       {@render onDemand(import('../features/drills/DrillsView.svelte'), {})}
     {:else if layout.view === 'lessons'}
-      <LessonsView />
+      {@render onDemand(import('../features/learn/LessonsView.svelte'), {})}
     {:else if app.loaded && app.connections.selected === undefined}
       <StartView />
     {:else if layout.view === 'proxy' && app.connections.selected !== undefined}

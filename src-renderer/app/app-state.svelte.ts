@@ -22,6 +22,7 @@ import { Gossip } from '../features/gossip/gossip.svelte.ts'
 import { HealthChecks } from '../features/change/health-checks.svelte.ts'
 import { Keys } from '../features/keys/keys.svelte.ts'
 import { Lab } from '../features/lab/lab.svelte.ts'
+import { inSequence } from '../i18n/in-sequence.ts'
 import { Language } from '../i18n/language.svelte.ts'
 import { LastUse } from './last-use.svelte.ts'
 import { Layout } from './layout.svelte.ts'
@@ -224,15 +225,24 @@ export class App {
       : this.sandboxes.ofConnection(selectedId)
   }
 
-  /** Asks first if it would interrupt a change. */
+  hasUnsavedText(connectionId: string): boolean {
+    return this.values.hasChangedDrafts(connectionId) || this.keys.hasTypedCommands(connectionId)
+  }
+
+  /** Asks first if it would interrupt a change, or drop what was typed. */
   async disconnect(connectionId: string): Promise<void> {
-    if (this.changes.runningAt(connectionId) === undefined) return this.#disconnect(connectionId)
+    const [isChanging, hasText] = [
+      this.changes.runningAt(connectionId) !== undefined,
+      this.hasUnsavedText(connectionId),
+    ]
+    if (!isChanging && !hasText) return this.#disconnect(connectionId)
+    const { unsavedTitle, unsavedLead } = this.messages.rail
     const { disconnectTitle, disconnectLead, disconnect } = this.messages.changes
     const name = this.connections.list.find((connection) => connection.connectionId === connectionId)?.name ?? ''
     this.layout.confirm({
-      title: disconnectTitle,
-      lead: disconnectLead(name),
-      action: disconnect,
+      title: isChanging ? disconnectTitle : unsavedTitle,
+      lead: inSequence(...(isChanging ? [disconnectLead(name)] : []), ...(hasText ? [unsavedLead(name)] : [])),
+      action: isChanging ? disconnect : this.messages.rail.disconnect(name),
       run: () => void this.#disconnect(connectionId),
     })
   }
@@ -310,7 +320,7 @@ export class App {
     // Which primary a terminal follows is known only with the topology.
     if (connection.kind === 'sentinel') await this.topologies.load(connectionId)
     const { isSpread } = this.layout
-    if (!this.terminals.hasTabFor(connectionId)) this.openTerminal(connection)
+    if (!this.terminals.hasTabFor(connectionId)) this.#addTerminal(connection)
     else this.terminals.showFor(connectionId)
     // Nobody has asked for this terminal.
     this.layout.isSpread = isSpread
@@ -340,6 +350,11 @@ export class App {
 
   /** Opens a terminal on a node, on the primary of a name that sentinels watch, or where the connection leads. It begins in the chosen database. */
   openTerminal(connection: ConnectionInfo, node?: NodeTarget, follows?: string): void {
+    this.#addTerminal(connection, node, follows)
+    this.terminals.focus()
+  }
+
+  #addTerminal(connection: ConnectionInfo, node?: NodeTarget, follows?: string): void {
     this.layout.showDock('terminal')
     const { db, group } = this.connections.addressOf(connection.connectionId).keyspace
     this.terminals.open(connection, node, follows ?? (node === undefined ? group : undefined), db)

@@ -91,6 +91,8 @@ export const en = {
     refusedHint:
       'Open the full address that `slotscope web` printed when it started, including #token=… at the end. The address changes with every start.',
     connecting: 'Connecting to Slotscope…',
+    enterIgnored: 'Enter did nothing.',
+    enterIgnoredHint: 'Some of what you typed reached no field. Check the text first.',
     dismiss: 'Dismiss',
     close: 'Close',
     cancel: 'Cancel',
@@ -122,6 +124,9 @@ export const en = {
     connect: 'Connect…',
     stop: (name: string) => `Stop sandbox ${name}`,
     disconnect: (name: string) => `Disconnect ${name}`,
+    unsavedTitle: 'Discard what you typed?',
+    unsavedLead: (name: string) =>
+      `${name} has an unsaved value, or commands that have not run. They end with the connection.`,
     nodes: (count: number) => plural(count, 'node'),
     environments: { none: 'None', development: 'Development', staging: 'Staging', production: 'Production' },
     sandboxMark: 'Sandbox',

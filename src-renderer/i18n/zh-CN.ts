@@ -86,6 +86,8 @@ export const zhCN: Messages = {
   app: {
     offline: '与 Slotscope 的连接已断开，正在重试…',
     offlineHint: '当前页面的内容可能已过时。`slotscope web` 是否仍在运行？',
+    enterIgnored: '已忽略回车。',
+    enterIgnoredHint: '你输入的部分内容没有进入任何输入框。请先检查文本。',
     refused: '此地址无法打开 Slotscope。',
     refusedHint: '请打开 `slotscope web` 启动时打印的完整地址，包括末尾的 #token=…。每次启动，地址都会改变。',
     connecting: '正在连接 Slotscope…',
@@ -119,6 +121,8 @@ export const zhCN: Messages = {
     connect: '连接…',
     stop: (name) => `停止沙箱 ${name}`,
     disconnect: (name) => `断开 ${name}`,
+    unsavedTitle: '放弃已输入的内容？',
+    unsavedLead: (name) => `${name} 有未保存的值或尚未运行的命令，断开后它们将丢失。`,
     nodes: (count) => `${count} 个节点`,
     environments: { none: '无', development: '开发', staging: '预发布', production: '生产' },
     sandboxMark: '沙箱',

@@ -22,7 +22,7 @@ function isRepeatedEnter(event: KeyboardEvent): boolean {
   return !takesLines || event.ctrlKey || event.metaKey
 }
 
-function ignore(event: Event): void {
+export function ignore(event: Event): void {
   event.preventDefault()
   event.stopPropagation()
 }

@@ -21,6 +21,11 @@ export function keyspaceId({ connectionId, keyspace: { db, group, fromReplica = 
   return JSON.stringify([connectionId, db, group, fromReplica])
 }
 
+/** @param name begins with a {@link keyspaceId} */
+export function isOfConnection(name: string, connectionId: string): boolean {
+  return name.startsWith(`[${JSON.stringify(connectionId)},`)
+}
+
 /** The open and saved connections, and which one is selected. */
 export class Connections {
   list = $state.raw<readonly ConnectionInfo[]>([])

@@ -2,7 +2,7 @@ import { createContext } from 'svelte'
 import { SvelteMap } from 'svelte/reactivity'
 import type { KeyMeasure } from '../../../src-main/contract/keys.ts'
 import type { KeyFilter } from '../../../src-main/contract/model.ts'
-import { type KeyspaceAddress, keyspaceId } from '../connect/connections.svelte.ts'
+import { isOfConnection, type KeyspaceAddress, keyspaceId } from '../connect/connections.svelte.ts'
 import { CommandDraft } from './commands/command-draft.svelte.ts'
 import { KeyResults } from './key-results.svelte.ts'
 import { recall, remember } from '../../app/remembered.ts'
@@ -93,6 +93,10 @@ export class Keys {
       this.outdate()
       this.reopenCount++
     }))
+  }
+
+  hasTypedCommands(connectionId: string): boolean {
+    return Object.entries(this.#commandDrafts).some(([id, { isTyped }]) => isTyped && isOfConnection(id, connectionId))
   }
 
   /** Turns to the list and opens a key. */

@@ -30,6 +30,7 @@
       return () => {
         clearTimeout(timer)
         forget()
+        terminals.screens.delete(tabId)
         view.dispose()
         screen = undefined
       }
@@ -38,6 +39,7 @@
 
   function begin(view: TerminalScreenView) {
     screen = view
+    terminals.screens.set(tab.tabId, view)
     if (tab.before !== undefined && tab.before.lines.length > 0) view.write(`${tab.before.lines.join('\r\n')}\r\n`)
     view.whenSized((columns, rows) => void terminals.startSession(tab, view, { columns, rows }, app.language.tag))
   }
@@ -53,18 +55,6 @@
 
   $effect(() => {
     screen?.setTheme(terminalTheme(app.theme.shown))
-  })
-  let servedRequests = -1
-  let wasShown = false
-  $effect(() => {
-    const { focusRequests } = terminals
-    const isShown = active && app.layout.dockTab === 'terminal'
-    if (screen === undefined) return
-    // A dialog that closes gives the focus back to where it was, unless the terminal was asked for meanwhile.
-    if (isShown && app.layout.dialog !== undefined) return
-    if (isShown && (!wasShown || servedRequests !== focusRequests)) screen.focus()
-    wasShown = isShown
-    servedRequests = focusRequests
   })
 </script>
 

@@ -10,12 +10,14 @@
   import { TERMINAL_KEYS } from '../../app/palette/shortcuts.ts'
   import AnswersPanel from './AnswersPanel.svelte'
   import NewTerminal from './NewTerminal.svelte'
+  import { keepTerminalFocus } from './terminal-focus.svelte.ts'
   import type Pane from './TerminalPane.svelte'
   import TerminalTools from './TerminalTools.svelte'
 
   const app = getApp()
   const text = $derived(app.messages.terminal)
   const { terminals } = app
+  keepTerminalFocus(app)
   let loading: Promise<{ default: typeof Pane }> | undefined
   /** Running xterm's module and opening its first screen are two tasks. */
   const loadPane = () => (loading ??= import('./TerminalPane.svelte').finally(nextTask))

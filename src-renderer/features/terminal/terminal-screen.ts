@@ -2,6 +2,7 @@ import { FitAddon } from '@xterm/addon-fit'
 import { Unicode11Addon } from '@xterm/addon-unicode11'
 import { type ITheme, Terminal } from '@xterm/xterm'
 import type { TerminalScreen } from '../../app/session-wires.ts'
+import type { KeyTaker } from '../../ui/type-ahead.ts'
 import { allowCellStyles, withAdoptedStyles } from './adopted-styles.ts'
 import { takeTextWithoutKeys } from './text-without-keys.ts'
 
@@ -22,7 +23,7 @@ const MAX_UNDRAWN_CHARS = 8 * 1024 * 1024
 const MAX_HELD_CHARS = 1024 * 1024
 
 /** An xterm.js screen in an element. Takes output, and reports keystrokes and size changes. */
-export class TerminalScreenView implements TerminalScreen {
+export class TerminalScreenView implements TerminalScreen, KeyTaker {
   readonly #terminal: Terminal
   readonly #fit = new FitAddon()
   readonly #observer = new ResizeObserver(() => this.#fitSoon())
@@ -67,7 +68,7 @@ export class TerminalScreenView implements TerminalScreen {
     withAdoptedStyles(() => this.#terminal.open(host))
     const { textarea } = this.#terminal
     textarea?.setAttribute('aria-label', this.#options.label)
-    if (textarea !== undefined) takeTextWithoutKeys(textarea, (text) => this.#terminal.input(text))
+    if (textarea !== undefined) takeTextWithoutKeys(textarea, (text) => this.type(text))
     this.#observer.observe(host)
   }
 
@@ -129,6 +130,14 @@ export class TerminalScreenView implements TerminalScreen {
 
   focus(): void {
     this.#terminal.focus()
+  }
+
+  type(text: string): void {
+    this.#terminal.input(text)
+  }
+
+  paste(text: string): void {
+    this.#terminal.paste(text)
   }
 
   dispose(): void {

@@ -1,10 +1,12 @@
 import { createContext } from 'svelte'
+import { SvelteMap } from 'svelte/reactivity'
 import type { Bridge } from '../../bridge.ts'
 import type { Result } from '../../../src-main/contract/errors.ts'
 import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
 import { displayAddress } from '../../../src-main/shared/address.ts'
 import type { Message } from '../../../src-main/shared/message.ts'
 import type { LanguageTag } from '../../i18n/language.svelte.ts'
+import type { KeyTaker } from '../../ui/type-ahead.ts'
 import { Typists } from '../../ui/typing.ts'
 import { SessionWires, type TerminalScreen } from '../../app/session-wires.ts'
 
@@ -44,6 +46,8 @@ export class Terminals {
   activeId = $state<number | undefined>(undefined)
   /** Goes up with every request to move the keyboard focus to the terminal. */
   focusRequests = $state(0)
+  /** Those that are loaded, by their tab. */
+  readonly screens = new SvelteMap<number, KeyTaker>()
   readonly #bridge: Bridge
   readonly #wires = new SessionWires()
   readonly #typists = new Typists((terminalId, data) => this.#type(terminalId, data))
@@ -69,7 +73,7 @@ export class Terminals {
       closedReason: undefined,
     }
     this.tabs = [...this.tabs, tab]
-    this.activate(tab.tabId)
+    this.activeId = tab.tabId
   }
 
   /** Restores the tabs from before a reload. Each gets a new session. */

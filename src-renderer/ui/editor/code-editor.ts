@@ -4,6 +4,7 @@ import { bracketMatching, foldGutter, foldKeymap, indentOnInput, syntaxHighlight
 import { openSearchPanel, search, searchKeymap } from '@codemirror/search'
 import { Compartment, EditorState, type Extension, Text } from '@codemirror/state'
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view'
+import type { KeyTaker } from '../type-ahead.ts'
 import { HIGHLIGHTS, THEME } from './editor-theme.ts'
 import { shownEscapes } from './shown-escapes.ts'
 
@@ -35,7 +36,7 @@ export function appended(text: Text | undefined, piece: string): Text {
   return text?.append(added) ?? added
 }
 
-export class CodeEditor {
+export class CodeEditor implements KeyTaker {
   readonly #view: EditorView
   readonly #lock = new Compartment()
   #jsonTimer: ReturnType<typeof setTimeout> | undefined
@@ -104,6 +105,19 @@ export class CodeEditor {
     this.#view.focus()
   }
 
+  /** Into the search field, if that has the focus. */
+  type(text: string): void {
+    const focused = this.#view.root.activeElement
+    if (focused instanceof HTMLInputElement) {
+      focused.setRangeText(text, focused.selectionStart!, focused.selectionEnd!, 'end')
+      focused.dispatchEvent(new Event('change'))
+    } else if (!this.state.readOnly) typeInto(this.#view, text)
+  }
+
+  paste(text: string): void {
+    this.type(text)
+  }
+
   openSearch(): void {
     openSearchPanel(this.#view)
   }
@@ -119,8 +133,12 @@ function typeOverSelection(event: InputEvent, view: EditorView): boolean {
   const { state } = view
   if (event.inputType !== 'insertText' || event.data === null || state.readOnly || state.selection.main.empty)
     return false
-  view.dispatch(state.replaceSelection(event.data), { userEvent: 'input.type', scrollIntoView: true })
+  typeInto(view, event.data)
   return true
+}
+
+function typeInto(view: EditorView, text: string): void {
+  view.dispatch(view.state.replaceSelection(text), { userEvent: 'input.type', scrollIntoView: true })
 }
 
 /** CodeMirror would insert it as UTF-8, whatever it holds, and the window would take it for saved connections. */

@@ -19,7 +19,9 @@
     if (report === undefined) return []
     const { counts, commandCount, nextLine, state } = report
     return [
-      text.answered(formatCount(counts.ok), formatCount(commandCount)),
+      state === 'running' && draft.isBusy
+        ? text.running(formatCount(counts.ok + counts.error), formatCount(commandCount))
+        : text.answered(formatCount(counts.ok), formatCount(commandCount)),
       counts.error > 0 && text.failed(formatCount(counts.error)),
       counts.unknown > 0 && text.unknown(formatCount(counts.unknown)),
       counts.unknown > 0 && draft.mode === 'lua' && text.mayStillRun,

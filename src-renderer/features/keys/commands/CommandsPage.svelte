@@ -10,9 +10,11 @@
   import type { LineNote } from '../../../ui/editor/line-notes.ts'
   import FileButton from '../../../ui/FileButton.svelte'
   import Icon from '../../../ui/Icon.svelte'
+  import { TypeAhead } from '../../../ui/type-ahead.ts'
   import DestinationLine from '../DestinationLine.svelte'
   import { getKeyspace } from '../keyspace-context.ts'
   import { watchDestination } from '../keyspace-facts.svelte.ts'
+  import { loaded } from '../values/editor-transfer.ts'
   import { COMMAND_MODES, type CommandMode } from './command-draft.svelte.ts'
   import CommandResults from './CommandResults.svelte'
 
@@ -41,11 +43,18 @@
 
   function showEditor(host: HTMLElement) {
     const { mode } = draft
-    const [label, phrases] = untrack(() => [text.modes[mode], app.messages.values.editorPhrases] as const)
+    const [label, phrases] = [text.modes[mode], app.messages.values.editorPhrases]
+    // The keyboard stays where its user has put it, as among the tabs.
+    const ahead = document.querySelector(':focus-visible') === null ? new TypeAhead(label) : undefined
     let code: CodeEditor | undefined
     let isOver = false
-    void import('./command-languages.ts').then((parts) => {
+    void loaded(import('./command-languages.ts')).then((result) => {
       if (isOver) return
+      if (!result.ok) {
+        ahead?.cancel()
+        return app.notices.fail(result)
+      }
+      const parts = result.value
       const notes = parts.lineNotes(async (lines) => (await draft.routes(lines)).map(noteOf))
       const earlier = draft.states[mode]
       code = new parts.CodeEditor(host, {
@@ -60,14 +69,16 @@
         label,
         testId: 'commands-draft',
         phrases,
+        onchange: ({ length }) => (draft.isTyped = length > 0),
         onfile: (file) => (draft.waitingFile = file),
         onsubmit: runAllUnlessSelected,
       })
       ;[editor, hasSelection] = [{ mode, code }, !code.state.selection.main.empty]
-      if (document.querySelector(':focus-visible') === null) code.focus()
+      ahead?.handOver(code)
     })
     return () => {
       isOver = true
+      ahead?.cancel()
       if (code !== undefined) draft.states[mode] = code.state
       code?.destroy()
       isScopeAsked = false
@@ -245,7 +256,9 @@
   >
     <ul class="mono text-small" aria-label={text.modes.commands} data-testid="commands-writes">
       {#each plan.firstWrites as command, at (at)}<li class="truncate" title={command}>{command}</li>{/each}
-      {#if plan.writeCount > plan.firstWrites.length}<li>…</li>{/if}
+      {#if plan.writeCount > plan.firstWrites.length}<li>
+          {text.moreWrites(formatCount(plan.writeCount - plan.firstWrites.length))}
+        </li>{/if}
     </ul>
     <DestinationLine {destination} verb="writes" only={plan.writtenNodes} />
     {#if plan.changesOtherDatabases}<p class="text-warn">{text.otherDatabases}</p>{/if}

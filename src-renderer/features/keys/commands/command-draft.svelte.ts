@@ -26,6 +26,8 @@ export class CommandDraft {
   report = $state.raw<RunReport>()
   failure = $state.raw<Extract<Result<unknown>, { ok: false }>>()
   isBusy = $state(false)
+  /** Its text has changed since it last ran. */
+  isTyped = false
   readonly #around: FeatureContext
   readonly #address: KeyspaceAddress
   readonly #onWritten: () => void
@@ -75,7 +77,7 @@ export class CommandDraft {
 
   async run({ planId, writeCount }: PlanSummary): Promise<void> {
     const { bridge } = this.#around
-    this.isBusy = true
+    ;[this.isBusy, this.isTyped] = [true, false]
     let result = await bridge.call('commands.run', { planId, goesOn: this.goesOn })
     while (result.ok && (this.report = result.value).state === 'running') {
       await new Promise((resolve) => setTimeout(resolve, REPORT_MS))

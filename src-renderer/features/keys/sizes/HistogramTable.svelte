@@ -17,7 +17,9 @@
   ] as const)
 
   function rangeOf(type: string, least: number): string {
-    if (type === 'string') return least < 2 ? formatBytes(least) : `${formatBytes(least)} – ${formatBytes(2 * least)}`
+    // From a kilobyte on, the last byte is lost in rounding.
+    const mostBytes = least < 512 ? 2 * least - 1 : 2 * least
+    if (type === 'string') return least < 2 ? formatBytes(least) : `${formatBytes(least)} – ${formatBytes(mostBytes)}`
     return least < 2 ? String(least) : `${formatCount(least)} – ${formatCount(2 * least - 1)}`
   }
 </script>

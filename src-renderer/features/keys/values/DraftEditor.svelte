@@ -10,6 +10,7 @@
   import CopyButton from '../../../ui/CopyButton.svelte'
   import type { CodeEditor, EditorState, Text } from '../../../ui/editor/code-editor.ts'
   import Icon from '../../../ui/Icon.svelte'
+  import { TypeAhead } from '../../../ui/type-ahead.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import type { OpenKey } from './open-key.svelte.ts'
   import { type EditResult, getValues, isUnchanged } from './values.svelte.ts'
@@ -43,6 +44,7 @@
   const isRivalCapped = $derived(rival !== undefined && rival.partCount > 1 && !rival.canBeEdited)
   /** On a read-only connection, the editor only searches and folds. */
   const isViewed = $derived(isReadOnly && draft !== undefined && isUnchanged(draft))
+  const isLocked = $derived(isBusy || isViewed)
   const canSave = $derived(!isBusy && !isReadOnly && current !== null && !isRivalCapped)
 
   let isShown = true
@@ -83,23 +85,28 @@
   function showEditor(host: HTMLElement) {
     const key = open
     let isOver = false
+    const { value: label, editorPhrases: phrases } = words
+    const ahead = key.typeAhead ?? (document.activeElement === document.body ? new TypeAhead(label) : undefined)
+    key.typeAhead = undefined
     void import('../../../ui/editor/code-editor.ts').then(({ CodeEditor }) => {
       if (isOver || key.draft === undefined) return
       editor = new CodeEditor(host, {
         text: key.draft.text,
         earlier: earlierStates.get(key.draft.text),
         isJson: key.draft.form.as === 'json',
-        label: words.value,
+        label,
         testId: 'value-draft',
-        phrases: words.editorPhrases,
+        phrases,
         onchange: (text) => (key.draft &&= { ...key.draft, text }),
         onfile: takeDropped,
         onsubmit: () => void (rival === undefined && save()),
       })
-      if (document.activeElement === document.body) editor.focus()
+      editor.isLocked = isLocked
+      ahead?.handOver(editor)
     })
     return () => {
       isOver = true
+      ahead?.cancel()
       const shown = untrack(() => editor)
       if (shown !== undefined) earlierStates.set(shown.state.doc, shown.state)
       shown?.destroy()
@@ -108,7 +115,7 @@
   }
 
   $effect(() => {
-    if (editor !== undefined) editor.isLocked = isBusy || isViewed
+    if (editor !== undefined) editor.isLocked = isLocked
   })
 </script>
 

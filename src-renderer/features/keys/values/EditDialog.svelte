@@ -9,8 +9,9 @@
   interface Props {
     title: string
     lead?: string
-    /** The only key that changes, if that is known. */
+    /** The keys that change, if that is known. */
     key?: string
+    otherKey?: string
     /** The label of the confirming button. */
     action: string
     isGrave?: boolean
@@ -25,6 +26,7 @@
     title,
     lead,
     key,
+    otherKey,
     action,
     isGrave = false,
     isReady = true,
@@ -72,7 +74,7 @@
     bind:this={form}
   >
     {@render children()}
-    <WritesTo {key} />
+    <WritesTo {key} {otherKey} />
     {#if problem}<p class="problem wrap-anywhere" role="alert" data-testid="value-dialog-problem">{problem}</p>{/if}
     <footer class="button-row">
       <span class="waiting flex-fill value-faint" role="status">{isBusy ? i18n.messages.values.waiting : ''}</span>

@@ -2,6 +2,7 @@
   import { onDestroy, tick, untrack } from 'svelte'
   import type { CollectionType, MemberRow, Place } from '../../../../src-main/contract/values.ts'
   import { formatBytes } from '../../../../src-main/shared/format.ts'
+  import { watchKeys } from '../../../ui/typed-line.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import DataTable from '../../../ui/DataTable.svelte'
   import WritesTo from '../WritesTo.svelte'
@@ -46,8 +47,11 @@
   }
 
   async function begin(row: MemberRow) {
+    const wasKeyPressed = watchKeys()
     const seen = await read(row)
     if (seen === undefined) return
+    // The field would get only the rest of the keys.
+    if (wasKeyPressed()) opener = null
     selection = undefined
     if (!edit.begin(seen)) onopen(seen.place)
   }

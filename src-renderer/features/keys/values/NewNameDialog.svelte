@@ -29,7 +29,7 @@
 </script>
 
 <EditDialog
-  {...kind === 'duplicate' && { key: name }}
+  {...kind === 'duplicate' ? { key: name } : { key: open.address.key, otherKey: name }}
   title={words[kind]}
   {lead}
   action={words[kind]}

@@ -5,6 +5,7 @@
   import CopyButton from '../../../ui/CopyButton.svelte'
   import Failure from '../../../ui/Failure.svelte'
   import Icon from '../../../ui/Icon.svelte'
+  import { TypeAhead } from '../../../ui/type-ahead.ts'
   import { formatBytes, formatCount } from '../../../../src-main/shared/format.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { Latest, type OpenKey } from './open-key.svelte.ts'
@@ -81,7 +82,9 @@
     isFetching = true
     const [key, from] = [open, place]
     const isStillShown = () => !isClosed && open === key && JSON.stringify(place) === JSON.stringify(from)
+    key.typeAhead = new TypeAhead(words.value)
     const failure = await key.beginDraft(from, shown, isStillShown).finally(() => (isFetching = false))
+    if (key.draft === undefined) key.typeAhead = void key.typeAhead?.cancel()
     if (failure !== undefined) values.around.notices.fail(failure)
     // A value that has changed since it was shown is no conflict: the draft has the new one.
     else if (key.draft?.version !== shown.version) void key.refresh()

@@ -9,8 +9,18 @@ const PIECE_BYTES = 256 * 1024
 const PIECE_CHARACTERS = 80_000
 const BYTES_A_CALL = 8192
 
+/** A script of the page can't be loaded while Slotscope is away, or after an update. */
+export function loaded<T>(loading: Promise<T>): Promise<Result<T>> {
+  return loading.then(
+    (value) => ({ ok: true, value }),
+    (error: unknown) => ({ ok: false, code: 'REFUSED', message: String(error) }),
+  )
+}
+
 export async function receiveText(bridge: Bridge, { transferId, sizeBytes }: Transfer): Promise<Result<Text>> {
-  const { appended } = await import('../../../ui/editor/code-editor.ts')
+  const editor = await loaded(import('../../../ui/editor/code-editor.ts'))
+  if (!editor.ok) return editor
+  const { appended } = editor.value
   const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
   let text: Text | undefined
   for (let startByte = 0; text === undefined || startByte < sizeBytes;) {

@@ -8,6 +8,7 @@ import type {
   TypedForm,
 } from '../../../../src-main/contract/values.ts'
 import type { Message } from '../../../../src-main/shared/message.ts'
+import type { TypeAhead } from '../../../ui/type-ahead.ts'
 import { receiveText, sendFile } from './editor-transfer.ts'
 import { type Draft, type EditResult, isUnchanged, type KeyAddress, type Values } from './values.svelte.ts'
 
@@ -59,6 +60,8 @@ export class OpenKey {
   /** The rows of its members are on the screen. */
   hasRows = false
   isReadingMembers = false
+  /** From the press of Edit until the editor takes it. */
+  typeAhead: TypeAhead | undefined
   #isClosed = false
   readonly #values: Values
   readonly #listener: Listener
@@ -172,6 +175,7 @@ export class OpenKey {
   /** A draft is kept only if something was typed. */
   close(): void {
     this.#isClosed = true
+    this.typeAhead?.cancel()
     if (this.draft !== undefined && !this.isBusy && isUnchanged(this.draft)) this.draft = undefined
   }
 }

@@ -3,7 +3,7 @@ import { createContext } from 'svelte'
 import type { Result } from '../../../../src-main/contract/errors.ts'
 import type { Edit, EditOutcome, OpenedValue, Place, TypedForm } from '../../../../src-main/contract/values.ts'
 import type { Message } from '../../../../src-main/shared/message.ts'
-import { type KeyspaceAddress, keyspaceId } from '../../connect/connections.svelte.ts'
+import { isOfConnection, type KeyspaceAddress, keyspaceId } from '../../connect/connections.svelte.ts'
 import type { FeatureContext } from '../../../app/feature-context.ts'
 import type { Text } from '../../../ui/editor/code-editor.ts'
 import { receiveText, sendText } from './editor-transfer.ts'
@@ -84,8 +84,9 @@ export class Values {
     return this.#drafts.has(nameOf(address)) || this.#rowDrafts.has(nameOf(address))
   }
 
-  get hasChangedDrafts(): boolean {
-    return this.#rowDrafts.size > 0 || [...this.#drafts.values()].some((draft) => !isUnchanged(draft))
+  hasChangedDrafts(connectionId: string): boolean {
+    const changed = [...this.#drafts].filter(([, draft]) => !isUnchanged(draft))
+    return [...changed, ...this.#rowDrafts].some(([name]) => isOfConnection(name, connectionId))
   }
 
   dropDrafts(address: KeyAddress): void {

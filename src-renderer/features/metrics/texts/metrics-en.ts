@@ -101,7 +101,7 @@ export const metricsEn = {
       noLimit: 'none',
       in: 'In',
       out: 'Out',
-      silent: 'no answer',
+      silent: 'no metrics',
       process: 'process',
       cost: (seconds: number) =>
         `Each node is asked for INFO every ${seconds} s, which counts among its operations. Replicas are dashed. A gap means no answer.`,

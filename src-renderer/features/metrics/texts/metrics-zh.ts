@@ -98,7 +98,7 @@ export const metricsZh: typeof metricsEn = {
       noLimit: '无',
       in: '流入',
       out: '流出',
-      silent: '无响应',
+      silent: '无指标',
       process: '进程',
       cost: (seconds) =>
         `每 ${seconds} 秒向每个节点发送一次 INFO，它也计入节点的操作数。虚线是副本，断开处表示没有响应。`,
