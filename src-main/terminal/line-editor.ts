@@ -54,6 +54,8 @@ export class LineEditor {
   private cycle: CompletionCycle | undefined
   private search: HistorySearch | undefined
   private pasted: readonly string[] | undefined
+  /** To the question whether to run them. */
+  private answer = ''
 
   constructor(options: LineEditorOptions) {
     this.options = options
@@ -272,24 +274,31 @@ export class LineEditor {
     const { text: typed, cursor } = this.buffer
     const all = [typed.slice(0, cursor) + lines[0]!, ...lines.slice(1, -1), lines.at(-1)! + typed.slice(cursor)]
     this.pasted = all.filter((line) => asciiTrim(line) !== '')
-    return { output: this.view.leave() + this.pasteQuestion(this.pasted) }
+    return { output: this.view.leave() + this.pastePreview(this.pasted) + this.redraw() }
   }
 
-  private pasteQuestion(lines: readonly string[]): string {
+  private pastePreview(lines: readonly string[]): string {
     const width = this.columns - 4
     const preview = lines.slice(0, PREVIEW_LINES).map((line) => {
       const safe = safeLine(line)
       return `  ${displayWidth(safe) > width ? `${cutToWidth(safe, width - 1)}…` : safe}\r\n`
     })
     const rest = lines.length > PREVIEW_LINES ? `  … and ${lines.length - PREVIEW_LINES} more\r\n` : ''
-    return `\x1b[90m${preview.join('')}${rest}\x1b[0mRun these ${lines.length} pasted lines? (y/N) `
+    return `\x1b[90m${preview.join('')}${rest}\x1b[0m`
   }
 
+  /** The answer is a whole line. Were it one key, a user who had missed the question would run `hdel` as `del`. */
   private answerPaste(key: Key, lines: readonly string[]): EditorStep {
-    this.pasted = undefined
-    const yes = key.kind === 'text' && /^[yY]/.test(key.text)
-    if (yes) return { output: 'yes\r\n', event: { kind: 'lines', lines } }
-    return { output: `no\r\n${this.redraw()}` }
+    const name = key.kind === 'key' ? key.name : undefined
+    if (key.kind === 'text') this.answer += key.text
+    else if (name === 'backspace') this.answer = this.answer.replace(/.$/u, '')
+    if (name !== 'enter' && name !== 'ctrl-c' && name !== 'escape') return this.shown()
+    const isYes = name === 'enter' && /^y(es)?$/i.test(this.answer)
+    const output = this.view.leave()
+    ;[this.pasted, this.answer] = [undefined, '']
+    return isYes
+      ? { output, event: { kind: 'lines', lines } }
+      : { output: `${output}Nothing was run.\r\n${this.redraw()}` }
   }
 
   private shown(): EditorStep {
@@ -297,6 +306,14 @@ export class LineEditor {
   }
 
   private refresh(): string {
+    if (this.pasted !== undefined) {
+      const text = safeLine(this.answer)
+      return this.view.draw({
+        prompt: `Run these ${this.pasted.length} pasted lines? (y/N) `,
+        text,
+        cursor: text.length,
+      })
+    }
     if (this.search !== undefined) {
       const { prompt, found, query } = this.search
       return this.view.draw({ prompt: safeLine(prompt), text: found, cursor: Math.max(0, found.indexOf(query)) })

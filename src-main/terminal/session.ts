@@ -105,6 +105,8 @@ export class TerminalSession {
     })
     this.link.onLost(() => this.showLink())
     this.link.onMoved?.((to) => this.attend(this.followTo(to)))
+    // For the whole session: lines pasted while a command runs need their confirmation too.
+    this.screen.write(PASTE_MODE_ON)
     this.attend(this.begin())
   }
 
@@ -211,13 +213,12 @@ export class TerminalSession {
   private edit(): void {
     this.phase = 'editing'
     this.screen.bottom = this.editor
-    this.screen.write(PASTE_MODE_ON + this.editor.start(this.conversation.prompt))
+    this.screen.write(this.editor.start(this.conversation.prompt))
   }
 
   private leaveEditing(): void {
     this.phase = 'running'
     this.screen.bottom = this.progressLine
-    this.screen.write(PASTE_MODE_OFF)
   }
 
   private press(key: Key): void {

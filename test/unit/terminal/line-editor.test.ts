@@ -234,11 +234,20 @@ describe('paste, interrupt, end', () => {
     t.type('x \x1b[200~set a 1\nset b 2\n\nget a\n\x1b[201~')
     expect(t.screen.text).toContain('Run these 3 pasted lines? (y/N)')
     expect(t.events).toEqual([])
-    t.type('y')
+    t.type('yx\x7f')
+    expect(t.events).toEqual([])
+    t.type('\r')
     expect(t.events).toEqual([{ kind: 'lines', lines: ['x set a 1', 'set b 2', 'get a'] }])
   })
 
-  it('throws pasted lines away on any other key', () => {
+  it.each(['hdel h f\r', 'yank\r', 'y\x03'])('runs neither pasted lines nor a rest of the answer %j', (answer) => {
+    const t = typist()
+    t.type(`\x1b[200~ping\nping\x1b[201~${answer}`)
+    expect(t.events).toEqual([])
+    expect(t.screen.text.split('\n').slice(-2)).toEqual(['Nothing was run.', '>'])
+  })
+
+  it('throws pasted lines away on Enter alone', () => {
     const t = typist()
     t.type('\x1b[200~flushall\nshutdown\x1b[201~\r')
     expect(t.events).toEqual([])

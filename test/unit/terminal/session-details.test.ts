@@ -142,7 +142,7 @@ describe('keys of a session', () => {
     opened.session.input('subscribe news\r')
     await until('it is subscribed', () => opened.screen.text.includes('(integer) 1'))
     await opened.type('\x1b[200~ping\nget b\n\x1b[201~', /\(y\/N\)/)
-    opened.session.input('y')
+    opened.session.input('y\r')
     await until('both are sent', () => nodes.heard.includes('1 ping') && nodes.heard.includes('1 get b'))
     await opened.type('x\x15', /> *$/)
     opened.session.input('\x04')

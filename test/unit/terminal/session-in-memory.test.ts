@@ -168,7 +168,7 @@ describe('a terminal session', () => {
     await opened.type('get b\rping\rget b\r', /1>$/)
     await until('all three are answered', () => opened.screen.text.split('"1"').length === 4)
     await opened.type('\x1b[200~ping\nget b\n\x1b[201~', /\(y\/N\)/)
-    await opened.type('y')
+    await opened.type('y\r')
     await until('both are answered', () => opened.screen.text.endsWith(`> ping\n"1"\n${AT}:1> get b\n"1"\n${AT}:1>`))
   })
 
