@@ -2,6 +2,7 @@
   import Icon from '../ui/Icon.svelte'
   import TabList from '../ui/TabList.svelte'
   import type { IconName } from '../ui/icons.ts'
+  import { isJustAsked } from '../ui/typed-line.ts'
   import { getApp } from './app-state.svelte.ts'
   import type { DockTab } from './layout.svelte.ts'
   import ChangesPanel from '../features/change/ChangesPanel.svelte'
@@ -33,7 +34,7 @@
       {tabs}
       selected={layout.dockTab}
       panel="dock-panel"
-      onselect={(tab) => layout.showDock(tab)}
+      onselect={(tab) => (tab === 'terminal' && isJustAsked() ? app.enterTerminal() : layout.showDock(tab))}
     />
     <button
       type="button"

@@ -1,4 +1,4 @@
-import { createContext } from 'svelte'
+import { createContext, tick } from 'svelte'
 import type { LiveDiagnosis, NodeMark } from '../../src-main/contract/doctor.ts'
 import type { ErrorCode } from '../../src-main/contract/errors.ts'
 import type { AppInfo, ConnectionInfo, SandboxInfo, TopologyNode } from '../../src-main/contract/model.ts'
@@ -23,6 +23,7 @@ import { HealthChecks } from '../features/change/health-checks.svelte.ts'
 import { Keys } from '../features/keys/keys.svelte.ts'
 import { Lab } from '../features/lab/lab.svelte.ts'
 import { inSequence } from '../i18n/in-sequence.ts'
+import { dropFocus } from '../ui/typed-line.ts'
 import { Language } from '../i18n/language.svelte.ts'
 import { LastUse } from './last-use.svelte.ts'
 import { Layout } from './layout.svelte.ts'
@@ -124,6 +125,7 @@ export class App {
   /** While connections of the last use are being opened again. */
   goingOn = $state(false)
   #isRemembered = false
+  #switchCount = 0
   #isFirstLoad = true
   /** Connections that have been shown before. A new one opens a terminal on its own. */
   #shown: readonly string[] = []
@@ -254,12 +256,30 @@ export class App {
     this.#dropTerminalsOfGone()
   }
 
+  /**
+   * For work that ends with showing another connection. What the user types meanwhile is meant for that one, so the terminal and the
+   * editors of the present one must not have the focus.
+   */
+  async switching<T>(work: () => Promise<T>): Promise<T> {
+    this.#switchCount++
+    // A palette that closes gives the focus back first.
+    void tick().then(() => this.layout.dialog === undefined && dropFocus())
+    return work().finally(() => this.#switchCount--)
+  }
+
+  enterTerminal(): void {
+    if (this.#switchCount > 0) return this.notices.tell(this.messages.app.stillConnecting, '', 'warn')
+    this.layout.showDock('terminal')
+    this.terminals.focus()
+  }
+
   /** Opens a saved connection and shows it. */
   async openSaved(profileId: string): Promise<void> {
     if (this.connections.saved.some((saved) => saved.profileId === profileId && saved.awaitsAcceptance))
       return this.layout.openConnect({ profileId })
-    const result = await this.connections.openSaved(profileId)
-    await this.connections.refresh()
+    const result = await this.switching(() =>
+      this.connections.openSaved(profileId).finally(() => this.connections.refresh()),
+    )
     if (!result.ok)
       return FIXED_IN_DIALOG.has(result.code)
         ? this.layout.openConnect({ profileId, failure: result })
@@ -295,7 +315,7 @@ export class App {
   async showOpened(connectionId: string): Promise<void> {
     if (!this.layout.showsConnection) this.layout.view = 'topology'
     const { view } = this.layout
-    await this.connections.refresh()
+    await this.switching(() => this.connections.refresh())
     if (this.layout.view === view) this.#returnToViewOf(connectionId)
     await this.#select(connectionId)
   }
@@ -318,7 +338,8 @@ export class App {
     if (connection === undefined) return
     this.viewMemory.note(connection, this.layout.view)
     // Which primary a terminal follows is known only with the topology.
-    if (connection.kind === 'sentinel') await this.topologies.load(connectionId)
+    if (connection.kind === 'sentinel' && !this.terminals.hasTabFor(connectionId))
+      await this.switching(() => this.topologies.load(connectionId))
     const { isSpread } = this.layout
     if (!this.terminals.hasTabFor(connectionId)) this.#addTerminal(connection)
     else this.terminals.showFor(connectionId)

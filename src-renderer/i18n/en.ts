@@ -93,6 +93,7 @@ export const en = {
     connecting: 'Connecting to Slotscope…',
     enterIgnored: 'Enter did nothing.',
     enterIgnoredHint: 'Some of what you typed reached no field. Check the text first.',
+    stillConnecting: 'Another connection is still opening, so the terminal did not get the focus.',
     dismiss: 'Dismiss',
     close: 'Close',
     cancel: 'Cancel',

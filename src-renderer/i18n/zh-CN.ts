@@ -88,6 +88,7 @@ export const zhCN: Messages = {
     offlineHint: '当前页面的内容可能已过时。`slotscope web` 是否仍在运行？',
     enterIgnored: '已忽略回车。',
     enterIgnoredHint: '你输入的部分内容没有进入任何输入框。请先检查文本。',
+    stillConnecting: '另一个连接仍在打开，因此终端没有获得焦点。',
     refused: '此地址无法打开 Slotscope。',
     refusedHint: '请打开 `slotscope web` 启动时打印的完整地址，包括末尾的 #token=…。每次启动，地址都会改变。',
     connecting: '正在连接 Slotscope…',

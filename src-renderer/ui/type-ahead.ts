@@ -1,13 +1,15 @@
-import { isModifier, isText } from './typed-line.ts'
+import { dropFocus, isModifier, isPaste, isText } from './typed-line.ts'
 
 /** A terminal or an editor. */
 export interface KeyTaker {
   focus(): void
   type(text: string): void
   paste(text: string): void
+  /** @returns false if it can't do what that key does */
+  press(key: KeyboardEvent): boolean
 }
 
-type Held = (taker: KeyTaker) => void
+type Held = KeyboardEvent | { readonly text: string; readonly isPaste: boolean }
 
 /**
  * Has the focus while a terminal or an editor loads, and keeps what is typed meanwhile. That one then gets the focus with all of it.
@@ -45,7 +47,8 @@ export class TypeAhead {
     const { hasFocus } = this
     if (hasFocus) taker.focus()
     this.#field.remove()
-    if (hasFocus) for (const replay of this.#held) replay(taker)
+    // Without one of the keys, the rest would make another text than the user has in mind.
+    if (hasFocus && !this.#held.every((held) => replay(held, taker))) dropFocus()
   }
 
   /** The focus goes back to where it was, unless the rest of a line would follow it there. */
@@ -58,17 +61,13 @@ export class TypeAhead {
     if (isText(event) || isModifier(event) || isPaste(event) || /^F\d+$/.test(event.key)) return
     event.preventDefault()
     if (event.key === 'Escape') return this.cancel()
-    this.#held.push(() => {
-      const focused = document.activeElement
-      ;(focused?.shadowRoot?.activeElement ?? focused)?.dispatchEvent(new KeyboardEvent('keydown', event))
-    })
+    this.#held.push(new KeyboardEvent('keydown', event))
   }
 
   #holdText(inputType: string): void {
     const text = this.#field.value
     this.#field.value = ''
-    if (text !== '')
-      this.#held.push((taker) => (inputType === 'insertFromPaste' ? taker.paste(text) : taker.type(text)))
+    if (text !== '') this.#held.push({ text, isPaste: inputType === 'insertFromPaste' })
   }
 
   #endComposition(): void {
@@ -78,6 +77,9 @@ export class TypeAhead {
   }
 }
 
-function isPaste({ key, ctrlKey, metaKey, shiftKey }: KeyboardEvent): boolean {
-  return ((ctrlKey || metaKey) && key.toLowerCase() === 'v') || (shiftKey && key === 'Insert')
+function replay(held: Held, taker: KeyTaker): boolean {
+  if (held instanceof KeyboardEvent) return taker.press(held)
+  if (held.isPaste) taker.paste(held.text)
+  else taker.type(held.text)
+  return true
 }

@@ -1,18 +1,17 @@
 import { ignore } from './repeated-input.ts'
 
 /*
- * A field that gets the focus while the user is typing has only the end of the line, and `help flushdb` is then `flushdb`. This follows
- * the keys of the whole window, so that neither happens: the focus does not move by itself then, and such a line is not submitted.
+ * A field that gets the focus while the user is typing has only the end of the line, and `help flushdb` is then `flushdb`. So nothing that
+ * runs or saves text takes the focus unless it was asked for. This is the second guard: a line whose start reached no field is not submitted.
  */
 
 const MODIFIER = /^(Shift|Control|Alt|AltGraph|Meta|CapsLock)$/
 const WITHIN_LINE = /^(Backspace|Delete|ArrowLeft|ArrowRight)$/
 const FIELDS = 'textarea, select, input:not([type=checkbox], [type=radio], [type=range])'
 
-/** Text was typed, and no Enter or click has followed. */
-let isUnderWay = false
-/** Some of it was typed where nothing took it. */
+/** Some of the current line was typed where nothing took it. */
 let isAstray = false
+let isInRequest = false
 let pressCount = 0
 
 /** @param onIgnored tells the user that Enter did nothing */
@@ -23,14 +22,11 @@ export function guardTypedLines(root: Window, onIgnored: () => void): void {
     const isInField = isField(event.composedPath()[0])
     // It would press the button that has the focus.
     if (isAstray && event.key === ' ' && !isInField) return ignore(event)
-    if (isText(event)) return void (isUnderWay ||= event.key !== ' ')
-    if (event.key === 'Enter') {
-      if (isAstray) {
-        ignore(event)
-        onIgnored()
-      }
-      isUnderWay = false
-    }
+    if (isText(event) || (isAstray && isPaste(event))) return
+    if (event.key === 'Enter' && isAstray) {
+      ignore(event)
+      onIgnored()
+    } else if (event.key === 'Enter' || event.ctrlKey || event.metaKey) noteRequest()
     isAstray &&= WITHIN_LINE.test(event.key)
   }
   // By now, whatever has a use for the key has taken it.
@@ -39,13 +35,24 @@ export function guardTypedLines(root: Window, onIgnored: () => void): void {
   }
   root.addEventListener('keydown', onKey, { capture: true })
   root.addEventListener('keydown', onUnusedKey)
-  root.addEventListener('click', () => ([isUnderWay, isAstray] = [false, false]), { capture: true })
+  root.addEventListener('paste', (event) => (isAstray ||= !event.defaultPrevented && !isField(event.composedPath()[0])))
+  root.addEventListener('click', noteRequest, { capture: true })
 }
 
-/** Whether something that nobody has asked for may take the focus. */
-export function isKeyboardFree(): boolean {
-  const focused = document.activeElement
-  return !isUnderWay && !isField(focused?.shadowRoot?.activeElement ?? focused)
+function noteRequest(): void {
+  ;[isAstray, isInRequest] = [false, true]
+  setTimeout(() => (isInRequest = false))
+}
+
+/** Whether what appears now is the direct result of a click, of Enter or of a shortcut, so that no key can have come between. */
+export function isJustAsked(): boolean {
+  return isInRequest
+}
+
+/** Further keys then reach no field. */
+export function dropFocus(): void {
+  const focused = document.activeElement?.shadowRoot?.activeElement ?? document.activeElement
+  if (focused instanceof HTMLElement && isField(focused)) focused.blur()
 }
 
 /** @returns a function that tells whether a key was pressed since */
@@ -63,6 +70,10 @@ export function isText(event: KeyboardEvent): boolean {
 
 export function isModifier({ key }: KeyboardEvent): boolean {
   return MODIFIER.test(key)
+}
+
+export function isPaste({ key, ctrlKey, metaKey, shiftKey }: KeyboardEvent): boolean {
+  return ((ctrlKey || metaKey) && key.toLowerCase() === 'v') || (shiftKey && key === 'Insert')
 }
 
 function isField(target: EventTarget | null | undefined): boolean {

@@ -82,7 +82,7 @@ function wayCommands({ messages: { palette: text, evidence }, layout, lab, deplo
 
 function placeCommands(app: App): PaletteCommand[] {
   const text = app.messages.palette
-  const { layout, terminals } = app
+  const { layout } = app
   const connection = app.connections.selected
   return [
     { name: text.showTopology, icon: 'topology', keys: viewKeys('topology'), run: () => (layout.view = 'topology') },
@@ -111,10 +111,7 @@ function placeCommands(app: App): PaletteCommand[] {
       name: text.focusTerminal,
       icon: 'terminal',
       keys: TERMINAL_KEYS,
-      run: () => {
-        layout.showDock('terminal')
-        terminals.focus()
-      },
+      run: () => app.enterTerminal(),
     },
     { name: text.showTraces, icon: 'trace', run: () => layout.showDock('trace') },
     ...(connection === undefined

@@ -66,7 +66,7 @@ export const WINDOW_SHORTCUTS: readonly Shortcut[] = [
     name: ({ shortcuts }) => shortcuts.does.terminal,
     // On some keyboards this is a dead key, which waits for a letter to put an accent on. Then only `code` identifies it.
     isPressed: (event) => event.ctrlKey && !event.altKey && (event.key === '`' || event.code === 'Backquote'),
-    run: (app, event) => (isInTerminal(event) ? leaveTerminal() : enterTerminal(app)),
+    run: (app, event) => (isInTerminal(event) ? leaveTerminal() : app.enterTerminal()),
   },
   {
     keys: SETTINGS_KEYS,
@@ -120,11 +120,6 @@ function isNeeded(event: KeyboardEvent, { layout, menu, drag }: App): boolean {
     isInTerminal(event) ||
     isInField(event)
   )
-}
-
-function enterTerminal({ layout, terminals }: App): void {
-  layout.showDock('terminal')
-  terminals.focus()
 }
 
 /** Focuses the active terminal's tab. From there the Tab key works as usual. */

@@ -6,7 +6,7 @@ import { type NodeAction, replicasEach } from './node-actions.ts'
 
 /** @returns whether it started; `sandboxes.failure` says why not */
 export async function startSandbox(app: App, options: CallArgument<'sandbox.up'> = {}): Promise<boolean> {
-  const started = await app.sandboxes.start(options)
+  const started = await app.switching(() => app.sandboxes.start(options))
   if (started === undefined) {
     // The start view and the start dialog show the failure themselves. Everywhere else it needs a notice.
     if (app.sandboxes.failure !== undefined && app.connections.selected !== undefined && app.layout.dialog !== 'start')
@@ -19,16 +19,16 @@ export async function startSandbox(app: App, options: CallArgument<'sandbox.up'>
 
 /** Starts a stopped sandbox again with the data it had. */
 export async function startAgain(app: App, sandboxId: string): Promise<void> {
-  const result = await app.sandboxes.startAgain(sandboxId)
+  const result = await app.switching(() => app.sandboxes.startAgain(sandboxId))
   if (result.ok) await showSandbox(app, result.value)
   else app.notices.fail(result)
 }
 
 /** Connects to a sandbox that runs in a shell and shows it. */
 export async function connectSandbox(app: App, sandboxId: string): Promise<void> {
-  const result = await app.sandboxes.connect(sandboxId)
+  const result = await app.switching(() => app.sandboxes.connect(sandboxId))
   if (!result.ok) return app.notices.fail(result)
-  await Promise.all([app.sandboxes.refresh(), app.connections.refresh()])
+  await app.switching(() => refreshLists(app))
   await app.showConnection(result.value.connectionId)
 }
 
@@ -82,7 +82,7 @@ export async function removeSandbox(app: App, sandboxId: string): Promise<void> 
 }
 
 async function showSandbox(app: App, started: SandboxInfo): Promise<void> {
-  await Promise.all([app.sandboxes.refresh(), app.connections.refresh()])
+  await app.switching(() => refreshLists(app))
   const connectionId =
     app.sandboxes.list.find((sandbox) => sandbox.sandboxId === started.sandboxId)?.connectionId ?? started.connectionId
   if (connectionId !== undefined) await app.showConnection(connectionId)
@@ -91,5 +91,9 @@ async function showSandbox(app: App, started: SandboxInfo): Promise<void> {
 export async function stopSandbox(app: App, sandboxId: string): Promise<void> {
   const result = await app.sandboxes.stop(sandboxId)
   if (!result.ok) app.notices.fail(result)
-  await Promise.all([app.sandboxes.refresh(), app.connections.refresh()])
+  await refreshLists(app)
+}
+
+function refreshLists({ sandboxes, connections }: App): Promise<unknown> {
+  return Promise.all([sandboxes.refresh(), connections.refresh()])
 }

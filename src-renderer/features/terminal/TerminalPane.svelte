@@ -23,11 +23,10 @@
       })
       const forget = app.screens.add(tabId, view)
       // Making the screen, opening it and fitting it would be one long task.
-      let timer = setTimeout(() => {
-        view.open(host)
-        timer = setTimeout(() => begin(view))
-      })
+      let isOver = false
+      const timer = setTimeout(() => view.open(host, () => isOver || begin(view)))
       return () => {
+        isOver = true
         clearTimeout(timer)
         forget()
         terminals.screens.delete(tabId)

@@ -91,7 +91,10 @@
                 type="button"
                 class="close"
                 aria-label={text.close(labelOf(tab))}
-                onclick={() => terminals.close(tab.tabId)}
+                onclick={() => {
+                  terminals.close(tab.tabId)
+                  terminals.focus()
+                }}
               >
                 <Icon name="close" size={12} />
               </button>

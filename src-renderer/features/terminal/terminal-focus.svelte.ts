@@ -1,13 +1,12 @@
 import { untrack } from 'svelte'
 import type { App } from '../../app/app-state.svelte.ts'
 import { TypeAhead } from '../../ui/type-ahead.ts'
-import { isKeyboardFree } from '../../ui/typed-line.ts'
 
-/** Gives the focus to the terminal that is shown: when it was asked for, or when it comes into view while nobody types. */
+/** Gives the focus to the terminal that is shown, but only when it was asked for: the user may be typing for another server. */
 export function keepTerminalFocus(app: App): void {
   const { terminals, layout } = app
   let ahead: { readonly tabId: number; readonly keys: TypeAhead } | undefined
-  let [servedCount, shownId]: [number, number | undefined] = [0, undefined]
+  let servedCount = untrack(() => terminals.focusRequests)
 
   $effect(() => {
     const { focusRequests, activeId } = terminals
@@ -17,8 +16,8 @@ export function keepTerminalFocus(app: App): void {
     if (ahead !== undefined && (ahead.tabId !== tabId || !layout.dockShown)) ahead = void ahead.keys.cancel()
     // A dialog that closes gives the focus back to where it was, unless the terminal was asked for meanwhile.
     if (layout.dialog !== undefined) return
-    const isWanted = focusRequests !== servedCount || (tabId !== shownId && isKeyboardFree())
-    ;[servedCount, shownId] = [focusRequests, tabId]
+    const isWanted = focusRequests !== servedCount
+    servedCount = focusRequests
     if (tabId === undefined || !layout.dockShown) return
     untrack(() => {
       if (screen !== undefined) {

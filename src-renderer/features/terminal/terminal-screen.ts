@@ -15,6 +15,7 @@ export interface ScreenOptions {
 
 /** Operating system commands (OSC) that a server's output must not use: titles, the clipboard, links, colours, files. */
 const REFUSED_OSC = [0, 1, 2, 4, 7, 8, 9, 10, 11, 12, 21, 50, 52, 104, 110, 111, 112, 777, 1337] as const
+const BRACKETED_PASTE = 2004
 const SCROLLBACK_LINES = 5_000
 const RESIZE_PAUSE_MS = 60
 /** xterm throws an exception if more than 50 MB wait to be drawn, so we stop far below that. */
@@ -57,19 +58,23 @@ export class TerminalScreenView implements TerminalScreen, KeyTaker {
     for (const code of REFUSED_OSC) this.#terminal.parser.registerOscHandler(code, () => true)
     // Server output must not resize, move or query the window either (XTWINOPS).
     this.#terminal.parser.registerCsiHandler({ final: 't' }, () => true)
+    // A paste stays marked as one between two sessions too.
+    this.#terminal.parser.registerCsiHandler({ prefix: '?', final: 'l' }, ([mode]) => mode === BRACKETED_PASTE)
     this.#terminal.loadAddon(this.#fit)
     this.#terminal.onData((data) => options.input(data))
     this.#terminal.onBinary((data) => options.input(data))
     this.#terminal.attachCustomKeyEventHandler((event) => this.#handleKey(event))
   }
 
-  open(host: HTMLElement): void {
+  /** @param onOpen runs in a later task, once it can take keys */
+  open(host: HTMLElement, onOpen: () => void): void {
     allowCellStyles()
     withAdoptedStyles(() => this.#terminal.open(host))
     const { textarea } = this.#terminal
     textarea?.setAttribute('aria-label', this.#options.label)
     if (textarea !== undefined) takeTextWithoutKeys(textarea, (text) => this.type(text))
     this.#observer.observe(host)
+    this.#terminal.write(`\x1b[?${BRACKETED_PASTE}h`, onOpen)
   }
 
   get columns(): number {
@@ -134,6 +139,11 @@ export class TerminalScreenView implements TerminalScreen, KeyTaker {
 
   type(text: string): void {
     this.#terminal.input(text)
+  }
+
+  press(key: KeyboardEvent): boolean {
+    this.#terminal.textarea!.dispatchEvent(key)
+    return true
   }
 
   paste(text: string): void {

@@ -114,6 +114,11 @@ export class CodeEditor implements KeyTaker {
     } else if (!this.state.readOnly) typeInto(this.#view, text)
   }
 
+  /** Cut, copy and Tab are the browser's work, which it does only for real keys. */
+  press(key: KeyboardEvent): boolean {
+    return this.#view.root.activeElement?.dispatchEvent(key) === false
+  }
+
   paste(text: string): void {
     this.type(text)
   }

@@ -4,6 +4,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { CHROMIUM } from '../../tools/support/browser.ts'
 import { replaceDraft } from '../../tools/support/editor.ts'
 import { isMissing } from '../../tools/support/program.ts'
+import { holdNextCall, releaseCall } from '../held-call.ts'
 import { picturesOf } from '../pictures-of.ts'
 import { WAIT } from '../waiting.ts'
 import { startSandbox, Workbench } from '../workbench.ts'
@@ -48,20 +49,8 @@ describe.skipIf(isMissing(CHROMIUM, 'slow edits'))('while other things go on', {
     await page.getByTestId('value-draft').waitFor()
   }
 
-  /** The page's next call of that name waits for `release`. */
-  const holdCall = (name: string) =>
-    page.evaluate((held) => {
-      const { send } = WebSocket.prototype
-      const asked = new Promise((resolve) => {
-        WebSocket.prototype.send = function (data) {
-          if (!String(data).includes(`"${held}"`)) return send.call(this, data)
-          WebSocket.prototype.send = send
-          resolve(() => send.call(this, data))
-        }
-      })
-      window.release = async () => (await asked)()
-    }, name)
-  const release = () => page.evaluate(() => window.release())
+  const holdCall = (name: string) => holdNextCall(page, name)
+  const release = () => releaseCall(page)
   const inDialog = (name: string) => page.getByTestId('value-dialog').locator(`[name=${name}]`)
 
   const openMember = (name: string) =>

@@ -1,9 +1,10 @@
 import type { Page } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { CHROMIUM, terminalText } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { startNodes, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { until } from '../../tools/support/until.ts'
+import { holdNextCall, releaseCall } from '../held-call.ts'
 import { picturesOf } from '../pictures-of.ts'
 import { WAIT } from '../waiting.ts'
 import { connectTo, Workbench } from '../workbench.ts'
@@ -35,6 +36,7 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
   const has = (key: string, value: string) =>
     until(`${key} is ${value}`, async () => (await server.text('get', key)) === value)
   const hasPrompt = () => until('the terminal has its prompt', async () => /> ?\S*$/.test(await terminalText(page)))
+  const isTold = () => page.getByText('Some of what you typed reached no field').first().waitFor(WAIT)
   const press = async (...keys: string[]) => {
     for (const key of keys) await page.keyboard.press(key)
   }
@@ -90,7 +92,7 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await page.getByTestId('terminal').click()
     await press('Control+Backquote')
     await page.keyboard.type('help flushdb\n')
-    await page.getByText('Some of what you typed reached no field').waitFor(WAIT)
+    await isTold()
     await picturesOf(page, 'enter-ignored')
     await page.locator('[data-terminal-tab=active]').press('Space')
     await page.keyboard.type('set after 1\n')
@@ -122,9 +124,82 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     expect(await page.getByTestId('value-draft').innerText()).toBe('old-value')
   })
 
+  it('saves nothing after a key that the loading editor could not take', async () => {
+    const release = await reloadWithout('code-editor')
+    await open('cfg')
+    await click('value-edit')
+    await press('Control+a', 'Control+x', '[', ']', 'Control+Enter')
+    release()
+    await page.getByTestId('value-draft').waitFor(WAIT)
+    await page.keyboard.type('rest')
+    await press('Control+Enter')
+    await isTold()
+    expect([await page.getByTestId('value-draft').innerText(), await server.text('get', 'cfg')]).toEqual([
+      'old-value',
+      'old-value',
+    ])
+  })
+
+  it('is asked about pasted lines, while the terminal loads and while a command runs', async () => {
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+    const release = await reloadWithout('TerminalPane')
+    await page.evaluate(() => navigator.clipboard.writeText('del kept\ndel cfg\ndel more\n'))
+    await press('Control+Backquote', 'Control+Shift+V')
+    release()
+    const isAsked = () =>
+      until('it asks', async () => (await terminalText(page)).endsWith('Run these 3 pasted lines? (y/N)'))
+    await isAsked()
+    await page.keyboard.type('n\nblpop none 1\n')
+    await page.waitForTimeout(300)
+    await press('Control+Shift+V')
+    await isAsked()
+    await press('Enter')
+    expect(await server.call('exists', 'kept', 'cfg')).toBe(2)
+  })
+
+  it('runs nothing on either server while another connection opens', async () => {
+    const [slow] = await startNodes('redis-server', 1, ['--save', ''])
+    onTestFinished(() => slow.stop())
+    await slow.call('set', 'kept', 'yes')
+    await click('connect')
+    await page.getByTestId('connect-dialog').locator('[name=address]').fill(`127.0.0.1:${slow.port}`)
+    await page.getByTestId('connect-dialog').locator('[name=name]').fill('far')
+    await click('connect-save')
+    await page.getByTestId('connect-dialog').waitFor({ state: 'hidden' })
+    await press('Control+1')
+    await page.getByTestId('terminal').click()
+    await holdNextCall(page, 'profile.open')
+    await press('Control+Shift+K')
+    await page.keyboard.type('Connect to far\n')
+    await page.keyboard.type('flushdb\n')
+    await press('Control+Backquote')
+    await page.getByText('Another connection is still opening').waitFor(WAIT)
+    await page.keyboard.type('select 3\n')
+    await releaseCall(page)
+    await until('its terminal is there', async () => (await terminalText(page)).includes(`${slow.port}>`))
+    await page.keyboard.type('flushdb\n')
+    await press('Control+Backquote')
+    await page.keyboard.type('set asked 1\n')
+    await until('the last line has run', async () => (await slow.text('get', 'asked')) === '1')
+    expect([await server.text('get', 'kept'), await slow.text('get', 'kept')]).toEqual(['yes', 'yes'])
+    await page.getByRole('button', { name: 'Disconnect far' }).dispatchEvent('click')
+    await page.getByTestId('rail-connection').filter({ hasText: 'far' }).waitFor({ state: 'detached' })
+  })
+
+  it('types into Run commands after going there from the terminal', async () => {
+    await click('tab-keys')
+    await click('keys-page-browse')
+    await press('Control+Backquote', 'Control+Shift+K')
+    await page.keyboard.type('Run commands\ndel kept\n')
+    await page.getByTestId('commands-draft').getByText('kept').waitFor(WAIT)
+    expect(await server.text('get', 'kept')).toBe('yes')
+    await click('keys-page-browse')
+  })
+
   it('is told if the editor does not load', async () => {
     await page.route('**/code-editor-*.js', (route) => route.abort())
     await page.reload()
+    await click('tab-keys')
     await open('cfg')
     await click('value-edit')
     await page.getByText(/code-editor-/).waitFor(WAIT)
@@ -138,12 +213,13 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await open('row')
     const edit = page.getByTestId('member-row').locator('.tool button').first()
     await edit.waitFor(WAIT)
-    await server.call('client', 'pause', '1500')
+    await holdNextCall(page, 'values.open')
     await edit.click()
     await press('End')
+    await releaseCall(page)
     await page.getByTestId('row-draft').waitFor(WAIT)
     await page.keyboard.type('er still\n')
-    await page.getByText('Some of what you typed reached no field').waitFor(WAIT)
+    await isTold()
     expect([await page.getByTestId('row-draft').inputValue(), await server.text('hget', 'row', 'field')]).toEqual([
       'old',
       'old',
@@ -165,5 +241,22 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await picturesOf(page, 'disconnect-unsaved')
     await press('Escape')
     expect(await page.getByTestId('commands-draft').innerText()).toContain('DEL cold')
+  })
+
+  it('runs no commands in production after going to another connection while they are checked', async () => {
+    await connectTo(page, server.port, 'shop')
+    await click('tab-keys')
+    await click('keys-page-commands')
+    await page.getByTestId('commands-draft').click()
+    await page.keyboard.type('DEL kept')
+    await holdNextCall(page, 'commands.check')
+    await press('Control+Enter')
+    await page.getByTestId('rail-connection').filter({ hasNotText: 'shop' }).click()
+    await page.getByTestId('commands-draft').getByText('hello world').waitFor(WAIT)
+    await releaseCall(page)
+    await page.getByTestId('rail-connection').filter({ hasText: 'shop' }).click()
+    await click('commands-run')
+    await page.getByTestId('commands-confirm').waitFor(WAIT)
+    expect(await server.text('get', 'kept')).toBe('yes')
   })
 })

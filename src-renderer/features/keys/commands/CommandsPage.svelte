@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { tick, untrack } from 'svelte'
+  import { onDestroy, tick, untrack } from 'svelte'
   import type { CommandRoute, PlanSummary } from '../../../../src-main/contract/commands.ts'
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
   import { displayAddress, formatAddress } from '../../../../src-main/shared/address.ts'
@@ -11,6 +11,7 @@
   import FileButton from '../../../ui/FileButton.svelte'
   import Icon from '../../../ui/Icon.svelte'
   import { TypeAhead } from '../../../ui/type-ahead.ts'
+  import { isJustAsked } from '../../../ui/typed-line.ts'
   import DestinationLine from '../DestinationLine.svelte'
   import { getKeyspace } from '../keyspace-context.ts'
   import { watchDestination } from '../keyspace-facts.svelte.ts'
@@ -33,6 +34,8 @@
   const scriptNote = $derived(noteOf(scriptRoute))
   let toConfirm = $state.raw<PlanSummary>()
   let isScopeAsked = $state(false)
+  let isClosed = false
+  onDestroy(() => (isClosed = true))
   const canRunSelection = $derived(hasSelection && draft.mode === 'commands')
 
   function noteOf(route: CommandRoute | null | undefined): LineNote | undefined {
@@ -44,8 +47,11 @@
   function showEditor(host: HTMLElement) {
     const { mode } = draft
     const [label, phrases] = [text.modes[mode], app.messages.values.editorPhrases]
-    // The keyboard stays where its user has put it, as among the tabs.
-    const ahead = document.querySelector(':focus-visible') === null ? new TypeAhead(label) : undefined
+    // The keyboard stays where its user has put it, as among the tabs. In a terminal it would run what is meant for this editor.
+    const ahead =
+      isJustAsked() && document.querySelector(':focus-visible:not(.xterm *)') === null
+        ? new TypeAhead(label)
+        : undefined
     let code: CodeEditor | undefined
     let isOver = false
     void loaded(import('./command-languages.ts')).then((result) => {
@@ -107,7 +113,8 @@
   async function run(typed: Text | undefined) {
     isScopeAsked = false
     const plan = typed && (await draft.check(typed))
-    if (plan === undefined) return
+    // By now `connection` may be another one, and nobody would see the confirmation.
+    if (plan === undefined || isClosed) return
     if (plan.writeCount > 0 && connection.environment === 'production') toConfirm = plan
     else await draft.run(plan)
   }

@@ -86,7 +86,8 @@
     const key = open
     let isOver = false
     const { value: label, editorPhrases: phrases } = words
-    const ahead = key.typeAhead ?? (document.activeElement === document.body ? new TypeAhead(label) : undefined)
+    const ahead =
+      key.typeAhead ?? (key.hadEditor && document.activeElement === document.body ? new TypeAhead(label) : undefined)
     key.typeAhead = undefined
     void import('../../../ui/editor/code-editor.ts').then(({ CodeEditor }) => {
       if (isOver || key.draft === undefined) return
@@ -102,6 +103,7 @@
         onsubmit: () => void (rival === undefined && save()),
       })
       editor.isLocked = isLocked
+      key.hadEditor = true
       ahead?.handOver(editor)
     })
     return () => {

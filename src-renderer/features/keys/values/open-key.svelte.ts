@@ -62,6 +62,8 @@ export class OpenKey {
   isReadingMembers = false
   /** From the press of Edit until the editor takes it. */
   typeAhead: TypeAhead | undefined
+  /** An editor that is made anew gets the focus back. */
+  hadEditor = false
   #isClosed = false
   readonly #values: Values
   readonly #listener: Listener
