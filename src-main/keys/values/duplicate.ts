@@ -34,7 +34,7 @@ function isMoving({ cluster, key }: KeyLine): boolean {
 }
 
 /** The usual sample can be far below a key's size, so all of it is measured. The commands take memory too. @throws ValueRefusal */
-async function requireRoom(source: KeyLine, node: NodeLabel): Promise<void> {
+export async function requireRoom(source: KeyLine, node: NodeLabel): Promise<void> {
   const { freeBytes, policy = 'noeviction' } = (await memoryOf(source.cluster, node)).memory ?? {}
   if (freeBytes === undefined || policy === 'noeviction') return
   const [usage] = await source.ask(['MEMORY', 'USAGE', source.key, 'SAMPLES', '0'])

@@ -9,6 +9,7 @@ import { valueMessages } from '../messages/value.ts'
 import { type Check, replyIs, writeChecked, writeOnce } from './checked-write.ts'
 import { type Clip, clipOf, isWhole, readClipped } from './clipped-read.ts'
 import { copyByElements, readThrough } from './copy-by-elements.ts'
+import { requireRoom } from './duplicate.ts'
 import { readHead } from './key-head.ts'
 import { accepted, bytesOf, type Command, KeyLine, numberOf, ValueRefusal } from './key-line.ts'
 import { DELETIONS, deletionOf, isBarred } from './rights.ts'
@@ -17,6 +18,8 @@ import { versionOf } from './version.ts'
 
 /** DUMP holds the server up while it runs, so a key that is clearly too large is not even tried. */
 const MAX_MEMORY_BYTES = 8 * WHOLE_BYTES
+/** A cache is always full. Such a key displaces no more there than any other write. */
+const SMALL_KEY_BYTES = 16 * 1024
 const TOO_LARGE = valueMessages.tooLargeToRename(WHOLE_BYTES / 1024 / 1024)
 
 /** By how much two readings of one expiry may differ, beyond the time that they took. */
@@ -55,7 +58,10 @@ async function moveToSlot(source: KeyLine, target: KeyLine): Promise<EditOutcome
   if (service?.hasOwnDumps) throw new ValueRefusal(valueMessages.noRenameAcrossSlots(service.name))
   const seen = await readOriginal(source)
   if (seen === undefined) return 'gone'
-  if ((await readHead(target)).type !== 'none') return 'exists'
+  const there = await readHead(target)
+  if (there.type !== 'none') return 'exists'
+  if (Math.max(seen.head.memoryBytes ?? 0, seen.dump.bytes.length) > SMALL_KEY_BYTES)
+    await requireRoom(source, there.node)
   const writtenOver = await connectionTo(target)
   const restored = await writeOnce(
     target,

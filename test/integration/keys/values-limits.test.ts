@@ -375,7 +375,7 @@ describe.each(KINDS)('edits within limits: %s', { timeout: 120_000 }, (kind) => 
         ])
     })
 
-    it('a rename to a full node leaves the key as it is', async () => {
+    it('a rename to a full node leaves the key as it is, and evicts no other', async () => {
       const { rename } = await as('~*', '+@all')
       await source.call('SET', '{b}k', 'v'.repeat(3_000_000), 'EX', 600)
       onTestFinished(async () => void (await target.call('CONFIG', 'SET', 'maxmemory', 0)))
@@ -386,8 +386,9 @@ describe.each(KINDS)('edits within limits: %s', { timeout: 120_000 }, (kind) => 
         Number(/used_memory:(\d+)/.exec(await target.text('INFO', 'memory'))![1]) + 1_000_000,
       )
       await target.call('CONFIG', 'SET', 'maxmemory-policy', 'allkeys-lru')
-      await expect(rename('{b}k', '{a}k')).rejects.toThrow(/evicts keys|OOM/)
-      expect([await source.call('STRLEN', '{b}k'), await target.call('DBSIZE')]).toEqual([3_000_000, 0])
+      await target.call('SET', '{a}other', 'kept')
+      await expect(rename('{b}k', '{a}k')).rejects.toThrow('might evict other keys')
+      expect([await source.call('STRLEN', '{b}k'), await target.call('KEYS', '*')]).toEqual([3_000_000, ['{a}other']])
     })
   })
 })
