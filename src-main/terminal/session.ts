@@ -25,7 +25,7 @@ import { seeded } from './trib-line.ts'
 /** How long to wait after a lone ESC for the rest of a sequence. */
 const ESCAPE_WAIT_MS = 50
 const SLOW_MS = 500
-/** How many keys are kept while a command runs. More are dropped. */
+/** How many keys are kept while a command runs. With more, all are dropped. */
 const MAX_WAITING_KEYS = 4096
 const PASTE_MODE_ON = '\x1b[?2004h'
 const PASTE_MODE_OFF = '\x1b[?2004l'
@@ -50,6 +50,7 @@ export class TerminalSession {
   private phase: 'editing' | 'asking' | 'running' | 'closed' = 'running'
   private question: Question | undefined
   private columns: number
+  private hasDroppedKeys = false
   private waitingKeys: Key[] = []
   private waitingLines: string[] = []
   private escapeTimer: NodeJS.Timeout | undefined
@@ -200,8 +201,22 @@ export class TerminalSession {
       else if (this.phase === 'asking' && !this.question!.isAnswered) this.question!.press(key)
       else if (key.kind === 'key' && key.name === 'ctrl-c') this.interruptCommand()
       else if (this.state.isSubscribed) this.typeOverStream(key)
-      else if (this.waitingKeys.length < MAX_WAITING_KEYS) this.waitingKeys.push(key)
+      else this.keepForLater(key)
     }
+  }
+
+  private keepForLater(key: Key): void {
+    if (this.waitingKeys.length < MAX_WAITING_KEYS) this.waitingKeys.push(key)
+    else this.hasDroppedKeys = true
+  }
+
+  /** After an overflow, the last line has lost its end, and later ones are missing. */
+  private takeWaitingKeys(): Key[] {
+    const keys = this.waitingKeys.splice(0)
+    if (!this.hasDroppedKeys) return keys
+    this.hasDroppedKeys = false
+    this.screen.above(`${(this.options.words ?? ENGLISH).typedTooFarAhead}\r\n`)
+    return []
   }
 
   /** Opens a prompt when a key is pressed while messages come in, as redis-cli does since 7.2. */
@@ -260,6 +275,7 @@ export class TerminalSession {
 
   private interruptCommand(): void {
     this.waitingKeys = []
+    this.hasDroppedKeys = false
     this.waitingLines = []
     this.screen.above('^C\r\n')
     this.runner.abort()
@@ -303,7 +319,7 @@ export class TerminalSession {
     if (this.phase === 'editing') this.screen.write(this.editor.hide())
     this.edit()
     this.tellState()
-    this.take(this.waitingKeys.splice(0))
+    this.take(this.takeWaitingKeys())
   }
 
   /** Asks a question while a command runs. The answer does not go into the history. */

@@ -10,6 +10,7 @@ export interface TerminalWords {
   crossSlot(keys: readonly Bytes[]): readonly string[]
   /** After a failover: the address of the new primary. */
   movedTo(address: string): string
+  readonly typedTooFarAhead: string
   /** Why a command was not sent: it would have run without the MULTI, WATCH or login that came before it. */
   readonly withheld: Readonly<Record<'multi' | 'watch' | 'exec' | 'select' | 'login', string>>
   /** Why a redirect is not followed between MULTI and EXEC. */
@@ -22,6 +23,7 @@ export const ENGLISH: TerminalWords = {
   sendToSeveral: (command, nodeCount, db) =>
     `${command} may change ${db === 0 ? '' : `database ${db} of `}${nodeCount === 1 ? 'this node' : `these ${nodeCount} nodes`}. Send it? (y/N) `,
   crossSlot: explainCrossSlot,
+  typedTooFarAhead: 'Too much was typed while the command ran, so none of it was run.',
   movedTo: (address) => `-> The primary is now ${address}`,
   withheld: {
     multi:

@@ -13,6 +13,7 @@ export const CHINESE: TerminalWords = {
     ...(keys.length > KEYS_SHOWN ? [`……还有 ${keys.length - KEYS_SHOWN} 个键`] : []),
     '一条命令的所有键必须在同一个槽。请给它们相同的哈希标签，例如 {tag}:name：只对花括号内的部分计算哈希。',
   ],
+  typedTooFarAhead: '命令运行期间输入的内容过多，这些内容均未运行。',
   movedTo: (address) => `-> 主节点现在是 ${address}`,
   withheld: {
     multi: '未发送：它所属的 MULTI 没有生效（执行失败，或连接已断开）。请用 DISCARD 结束事务，然后重新开始。',

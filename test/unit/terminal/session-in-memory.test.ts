@@ -163,6 +163,14 @@ describe('a terminal session', () => {
     expect(nodes.heard.filter((line) => line === '1 ping')).toHaveLength(1)
   })
 
+  it('runs none of too many lines that were typed ahead, and says so', async () => {
+    const nodes = cluster()
+    const opened = await terminalOn(nodes)
+    opened.session.input(`get b\r${'ping\r'.repeat(3000)}`)
+    await until('it says so', () => opened.screen.text.includes('none of it was run'), 5000)
+    expect(nodes.heard).not.toContain('1 ping')
+  })
+
   it('runs what was typed ahead, and pasted lines once they are confirmed', async () => {
     const opened = await terminalOn(cluster())
     await opened.type('get b\rping\rget b\r', /1>$/)
