@@ -269,8 +269,26 @@ export class App {
 
   enterTerminal(): void {
     if (this.#switchCount > 0) return this.notices.tell(this.messages.app.stillConnecting, '', 'warn')
+    const { selected } = this.connections
+    if (selected !== undefined && this.layout.view === 'keys' && !this.layout.dockShown)
+      this.#showTerminalOfKeys(selected)
     this.layout.showDock('terminal')
     this.terminals.focus()
+  }
+
+  /** The terminal that appears below the keys must be in their database and group. */
+  #showTerminalOfKeys(connection: ConnectionInfo): void {
+    const { connectionId } = connection
+    const { db, group } = this.connections.addressOf(connectionId).keyspace
+    const fitting = this.terminals.tabs.filter(
+      (tab) =>
+        tab.connectionId === connectionId &&
+        tab.follows === group &&
+        (this.terminalInsights.stateOf(tab.terminalId)?.db ?? tab.db ?? db) === db,
+    )
+    if (fitting.length === 0) this.#addTerminal(connection)
+    else if (fitting.every(({ tabId }) => tabId !== this.terminals.activeId))
+      this.terminals.activate(fitting.at(-1)!.tabId)
   }
 
   /** Opens a saved connection and shows it. */
@@ -284,7 +302,8 @@ export class App {
       return FIXED_IN_DIALOG.has(result.code)
         ? this.layout.openConnect({ profileId, failure: result })
         : this.notices.fail(result)
-    await this.showConnection(result.value.connectionId)
+    // A dialog of the present connection would close, with what was typed in it.
+    if (document.querySelector('dialog[open]') === null) await this.showConnection(result.value.connectionId)
   }
 
   /** Opens again what was open when the app was last used, with its terminals. */

@@ -96,7 +96,9 @@ export class Keys {
   }
 
   hasTypedCommands(connectionId: string): boolean {
-    return Object.entries(this.#commandDrafts).some(([id, { isTyped }]) => isTyped && isOfConnection(id, connectionId))
+    return Object.entries(this.#commandDrafts).some(
+      ([id, draft]) => draft.hasCommandsToRun && isOfConnection(id, connectionId),
+    )
   }
 
   /** Turns to the list and opens a key. */

@@ -38,6 +38,11 @@
       : displayAddress(insights.stateOf(tab.terminalId)?.address ?? tab.before?.at ?? tab.node)
   }
 
+  /** Without the focus the hint beside the tabs goes, and the button moves away under the pointer. */
+  function keepFocus(event: MouseEvent) {
+    if (event.target instanceof Element && event.target.closest('button') !== null) event.preventDefault()
+  }
+
   /** Scrolls the active tab into view, also when the window gets narrower or a label longer. */
   function keepInSight(item: HTMLElement) {
     const watch = new ResizeObserver(() => item.scrollIntoView({ block: 'nearest', inline: 'nearest' }))
@@ -71,7 +76,8 @@
     </EmptyState>
   {:else}
     <div class="bar">
-      <div class="row">
+      <!-- svelte-ignore a11y_no_static_element_interactions -->
+      <div class="row" onmousedown={keepFocus}>
         <div class="tabs" role="group" aria-label={text.tabs}>
           {#each terminals.tabs as tab (tab.tabId)}
             {const badge = $derived(badgeOf(tab))}

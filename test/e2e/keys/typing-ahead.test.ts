@@ -196,6 +196,28 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await click('keys-page-browse')
   })
 
+  it('edits no value that has changed since it was shown', async () => {
+    const release = await reloadWithout('code-editor')
+    await open('cfg')
+    await page.getByTestId('value-edit').waitFor(WAIT)
+    await server.call('set', 'cfg', 'newer')
+    await click('value-edit')
+    await press('End', 'Backspace', 'x')
+    release()
+    await page.getByTestId('value-draft').waitFor(WAIT)
+    expect(await page.getByTestId('value-draft').innerText()).toBe('newer')
+  })
+
+  it('gets a terminal in the database that is chosen in Keys', async () => {
+    await page.reload()
+    await click('tab-keys')
+    await page.getByTestId('keys-database').selectOption('3')
+    await press('Control+Backquote')
+    await page.keyboard.type('set third 1\n')
+    await until('the key is in database 3', async () => (await server.text('info', 'keyspace')).includes('db3:keys=1'))
+    await page.getByTestId('keys-database').selectOption('0')
+  })
+
   it('is told if the editor does not load', async () => {
     await page.route('**/code-editor-*.js', (route) => route.abort())
     await page.reload()
@@ -234,7 +256,9 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await press('Control+Enter')
     release()
     await has('cold', 'hello world')
-    await page.keyboard.type('\nDEL cold')
+    await page.keyboard.type('\nDEL cold\nPING')
+    await press('Shift+Home', 'Control+Shift+Enter')
+    await page.getByTestId('commands-result').getByText('PONG').waitFor(WAIT)
     await page.getByTestId('rail-connection').hover()
     await page.getByRole('button', { name: /^Disconnect/ }).click()
     await page.getByTestId('confirm').getByText('commands that have not run').waitFor(WAIT)

@@ -75,7 +75,7 @@
         label,
         testId: 'commands-draft',
         phrases,
-        onchange: ({ length }) => (draft.isTyped = length > 0),
+        onchange: (typed) => (draft.notRun[mode] = typed),
         onfile: (file) => (draft.waitingFile = file),
         onsubmit: runAllUnlessSelected,
       })
@@ -113,8 +113,9 @@
   async function run(typed: Text | undefined) {
     isScopeAsked = false
     const plan = typed && (await draft.check(typed))
+    if (plan === undefined) return
     // By now `connection` may be another one, and nobody would see the confirmation.
-    if (plan === undefined || isClosed) return
+    if (isClosed) return app.notices.tell(app.messages.commands.leftEarly, '', 'warn')
     if (plan.writeCount > 0 && connection.environment === 'production') toConfirm = plan
     else await draft.run(plan)
   }

@@ -26,8 +26,9 @@ export class CommandDraft {
   report = $state.raw<RunReport>()
   failure = $state.raw<Extract<Result<unknown>, { ok: false }>>()
   isBusy = $state(false)
-  /** Its text has changed since it last ran. */
-  isTyped = false
+  /** The editors' texts, until all of one has run without an error. */
+  readonly notRun: Partial<Record<CommandMode, Text | undefined>> = {}
+  #checked: Text | undefined
   readonly #around: FeatureContext
   readonly #address: KeyspaceAddress
   readonly #onWritten: () => void
@@ -40,6 +41,10 @@ export class CommandDraft {
 
   get #place(): KeyspaceAddress & { readonly home: NodeAddress | undefined } {
     return { ...this.#address, home: this.home }
+  }
+
+  get hasCommandsToRun(): boolean {
+    return this.isBusy || COMMAND_MODES.some((mode) => Boolean(this.notRun[mode]?.length))
   }
 
   get canRun(): boolean {
@@ -69,6 +74,7 @@ export class CommandDraft {
     const { bridge } = this.#around
     const asked = { ...this.#place, script: this.mode === 'lua' ? { ...this.script } : undefined }
     ;[this.isBusy, this.plan, this.report] = [true, undefined, undefined]
+    this.#checked = text
     const sent = await sendText(bridge, text)
     const plan = this.#valueOf(sent.ok ? await bridge.call('commands.check', { ...asked, transfer: sent.value }) : sent)
     ;[this.isBusy, this.plan] = [false, plan]
@@ -77,13 +83,15 @@ export class CommandDraft {
 
   async run({ planId, writeCount }: PlanSummary): Promise<void> {
     const { bridge } = this.#around
-    ;[this.isBusy, this.isTyped] = [true, false]
+    this.isBusy = true
     let result = await bridge.call('commands.run', { planId, goesOn: this.goesOn })
     while (result.ok && (this.report = result.value).state === 'running') {
       await new Promise((resolve) => setTimeout(resolve, REPORT_MS))
       result = await bridge.call('commands.report', { planId })
     }
-    this.#valueOf(result)
+    const report = this.#valueOf(result)
+    if (report !== undefined && report.counts.ok === report.commandCount)
+      for (const mode of COMMAND_MODES) if (this.notRun[mode] === this.#checked) this.notRun[mode] = undefined
     this.isBusy = false
     if (writeCount > 0) this.#onWritten()
   }

@@ -63,7 +63,7 @@
   })
 
   $effect(() => {
-    if (editButton && wantsFocus) editButton.focus()
+    if (editButton && wantsFocus && document.activeElement === document.body) editButton.focus()
     wantsFocus = open.draft !== undefined
   })
 

@@ -116,6 +116,8 @@ export class OpenKey {
       await this.refresh()
       return { ok: false, code: 'REFUSED', message: language.messages.values.outcomes.changed }
     }
+    // What was typed ahead was meant for the text on the screen.
+    if (version !== shownVersion) this.typeAhead?.cancel()
     const text = await receiveText(bridge, transfer)
     if (!text.ok) return text
     if (isStillShown()) this.draft = { id: Symbol(), place, version, form, original: text.value, text: text.value }
