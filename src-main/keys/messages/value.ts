@@ -48,6 +48,8 @@ export const valueMessages = defineMessages('value', {
     `The new name is in another slot, and only keys of up to ${megabytes} MB are moved there. A name with the same hash tag works for any size.`,
   wouldEvict: (node: string, free: string, policy: string) =>
     `${node} has ${free} free, and might evict other keys for the copy (${policy}). Nothing was written. To copy it all the same, use Keys › Bulk work.`,
+  saveWouldEvict: (node: string, free: string, policy: string) =>
+    `${node} has ${free} free, and might evict other keys to save this value (${policy}). Nothing was written. It needs three times the value’s size and 1 MB.`,
   trimPastEnd: 'The stream has no entry from that ID on, so all would be deleted. To empty it, keep the newest 0.',
   claimedIsDeleted:
     'This entry was deleted from the stream, so it can’t be claimed. Acknowledge it to take it off the pending list.',

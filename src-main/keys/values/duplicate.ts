@@ -1,43 +1,40 @@
-import { formatAddress } from '../../shared/address.ts'
-import { formatBytes } from '../../shared/format.ts'
 import { keySlot } from '../../shared/key-slot.ts'
-import type { NodeLabel } from '../../topology/connections/connections-data.ts'
-import { memoryOf } from '../bulk/evictions.ts'
+import { WRITE_TOLERANCE_MS } from '../bulk/key-writer.ts'
 import { valueMessages } from '../messages/value.ts'
 import { copyByElements } from './copy-by-elements.ts'
 import { readHead } from './key-head.ts'
-import { type KeyLine, numberOf, ValueRefusal } from './key-line.ts'
-import type { EditOutcome } from './value-data.ts'
-
-const SPARE_BYTES = 1024 * 1024
+import { type KeyLine, ValueRefusal } from './key-line.ts'
+import { requireRoomForCopy } from './room.ts'
+import type { EditOutcome, KeyHead } from './value-data.ts'
 
 /** COPY takes only one slot, and holds a server up for as long as a large key takes. Never overwrites a key. @throws ValueRefusal */
 export async function duplicate(source: KeyLine, target: KeyLine): Promise<EditOutcome> {
-  const { type } = await readHead(source)
+  const { type, ttlMs = -1 } = await readHead(source)
+  const askedAtMs = performance.now()
   if (type === 'none') return 'gone'
   const there = await readHead(target)
   if (there.type !== 'none') return 'exists'
   if (isMoving(target)) throw new ValueRefusal(valueMessages.slotMoving)
-  await requireRoom(source, there.node)
+  await requireRoomForCopy(source, there.node)
   const outcome = await copyByElements(source, target, valueMessages.notDuplicated)
   if (outcome !== 'done') return outcome
   const copy = await readHead(target).catch((error: unknown) => {
     // A refusal would say that nothing was written.
     if (!(error instanceof ValueRefusal)) throw error
   })
-  return copy?.type === type ? 'done' : 'unknown'
+  if (copy?.type !== type) return 'unknown'
+  return outlives(copy, { ttlMs, askedAtMs }) ? 'partial' : 'done'
+}
+
+/** A TTL counts from when the node runs the write, which may have waited there. */
+export function outlives(
+  { ttlMs: copyTtlMs = -1 }: KeyHead,
+  { ttlMs, askedAtMs }: { readonly ttlMs: number; readonly askedAtMs: number },
+): boolean {
+  return ttlMs !== -1 && performance.now() + copyTtlMs > askedAtMs + ttlMs + WRITE_TOLERANCE_MS
 }
 
 /** The copy would wait for the end of the move, which may never come. */
 function isMoving({ cluster, key }: KeyLine): boolean {
   return cluster.topology.nodes.some(({ migrating }) => migrating.some(({ slot }) => slot === keySlot(key)))
-}
-
-/** The usual sample can be far below a key's size, so all of it is measured. The commands take memory too. @throws ValueRefusal */
-export async function requireRoom(source: KeyLine, node: NodeLabel): Promise<void> {
-  const { freeBytes, policy = 'noeviction' } = (await memoryOf(source.cluster, node)).memory ?? {}
-  if (freeBytes === undefined || policy === 'noeviction') return
-  const [usage] = await source.ask(['MEMORY', 'USAGE', source.key, 'SAMPLES', '0'])
-  if (freeBytes < 3 * (numberOf(usage) ?? Infinity) + SPARE_BYTES)
-    throw new ValueRefusal(valueMessages.wouldEvict(formatAddress(node), formatBytes(freeBytes), policy))
 }

@@ -3,16 +3,17 @@ import { keySlot } from '../../shared/key-slot.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
-import { FOREIGN_DUMP, WRITE_TOLERANCE_MS } from '../bulk/key-writer.ts'
+import { FOREIGN_DUMP } from '../bulk/key-writer.ts'
 import { WHOLE_BYTES } from '../formats/limits.ts'
 import { valueMessages } from '../messages/value.ts'
 import { type Check, replyIs, writeChecked, writeOnce } from './checked-write.ts'
 import { type Clip, clipOf, isWhole, readClipped } from './clipped-read.ts'
 import { copyByElements, readThrough } from './copy-by-elements.ts'
-import { requireRoom } from './duplicate.ts'
+import { outlives } from './duplicate.ts'
 import { readHead } from './key-head.ts'
 import { accepted, bytesOf, type Command, KeyLine, numberOf, ValueRefusal } from './key-line.ts'
 import { DELETIONS, deletionOf, isBarred } from './rights.ts'
+import { requireRoomForCopy } from './room.ts'
 import type { EditOutcome, KeyHead } from './value-data.ts'
 import { versionOf } from './version.ts'
 
@@ -61,7 +62,7 @@ async function moveToSlot(source: KeyLine, target: KeyLine): Promise<EditOutcome
   const there = await readHead(target)
   if (there.type !== 'none') return 'exists'
   if (Math.max(seen.head.memoryBytes ?? 0, seen.dump.bytes.length) > SMALL_KEY_BYTES)
-    await requireRoom(source, there.node)
+    await requireRoomForCopy(source, there.node)
   const writtenOver = await connectionTo(target)
   const restored = await writeOnce(
     target,
@@ -151,11 +152,6 @@ async function isReplicated(target: KeyLine, { node }: KeyHead, writtenOver: Nod
   if ((await connectionTo(target)) !== writtenOver) return false
   const reply = await writtenOver.send(['WAIT', '1', REPLICA_WAIT_MS])
   return isBarred(reply) || (numberOf(reply) ?? 0) > 0
-}
-
-/** A TTL counts from when the node runs RESTORE, which may have waited there. */
-function outlives({ ttlMs: copyTtlMs = -1 }: KeyHead, { ttlMs, askedAtMs }: Original): boolean {
-  return ttlMs !== -1 && performance.now() + copyTtlMs > askedAtMs + ttlMs + WRITE_TOLERANCE_MS
 }
 
 /** Deletes a copy that is not good enough, unless the original has gone meanwhile. */

@@ -41,6 +41,8 @@ export const valueZh: Translations['value'] = {
     `新键名属于另一个槽，只有不超过 ${megabytes} MB 的键才能移过去。如果新键名的哈希标签相同，则不限大小。`,
   wouldEvict: (node, free, policy) =>
     `${node} 只剩 ${free} 空闲内存，可能会为副本淘汰其他键（${policy}）。没有写入任何内容。如果仍要复制，请使用“键 › 批量操作”。`,
+  saveWouldEvict: (node, free, policy) =>
+    `${node} 只剩 ${free} 空闲内存，保存这个值可能会淘汰其他键（${policy}）。没有写入任何内容。所需空闲内存为值大小的三倍再加 1 MB。`,
   trimPastEnd: '这个流从该 ID 起没有条目，所有条目都会被删除。要清空它，请保留最新的 0 条。',
   claimedIsDeleted: '这个条目已从流中删除，无法认领。确认它即可将其移出待确认列表。',
   copyGone: '新键名下的副本随即消失了，例如节点正在淘汰键。原键名保持不变。',

@@ -375,6 +375,17 @@ describe.each(KINDS)('edits within limits: %s', { timeout: 120_000 }, (kind) => 
         ])
     })
 
+    it('a large value is not saved where other keys would be evicted for it', async () => {
+      const { change } = await as('~*', '+@all')
+      await target.call('MSET', '{a}k', 'old', '{a}other', 'kept')
+      onTestFinished(async () => void (await target.call('CONFIG', 'SET', 'maxmemory', 0)))
+      const usedBytes = Number(/used_memory:(\d+)/.exec(await target.text('INFO', 'memory'))![1])
+      await target.call('CONFIG', 'SET', 'maxmemory', usedBytes + 1_000_000)
+      await target.call('CONFIG', 'SET', 'maxmemory-policy', 'allkeys-lru')
+      await expect(change('{a}k', { type: 'string' }, 'v'.repeat(500_000))).rejects.toThrow('might evict other keys')
+      expect(await target.call('MGET', '{a}k', '{a}other')).toEqual(['old', 'kept'])
+    })
+
     it('a rename to a full node leaves the key as it is, and evicts no other', async () => {
       const { rename } = await as('~*', '+@all')
       await source.call('SET', '{b}k', 'v'.repeat(3_000_000), 'EX', 600)
