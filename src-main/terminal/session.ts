@@ -206,7 +206,9 @@ export class TerminalSession {
   }
 
   private keepForLater(key: Key): void {
-    if (this.waitingKeys.length < MAX_WAITING_KEYS) this.waitingKeys.push(key)
+    // These keys are not on the screen yet, so the user can't take them back in another way.
+    if (key.kind === 'key' && key.name === 'escape') [this.waitingKeys, this.hasDroppedKeys] = [[], false]
+    else if (this.waitingKeys.length < MAX_WAITING_KEYS) this.waitingKeys.push(key)
     else this.hasDroppedKeys = true
   }
 

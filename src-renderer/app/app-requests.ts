@@ -5,7 +5,7 @@ import { startSandbox } from '../features/sandbox/sandbox-actions.ts'
 
 /** Does what the desktop around the page asks for: its menu, links and files that were opened with the app. */
 export function runRequest(request: AppRequest, app: App): void {
-  const { layout, connections } = app
+  const { layout } = app
   if (['start-sandbox', 'home', 'tour'].includes(request.kind) && layout.isViewAsking()) return
   switch (request.kind) {
     case 'start-sandbox':
@@ -17,7 +17,7 @@ export function runRequest(request: AppRequest, app: App): void {
       return
     case 'new-terminal':
       // Without a cluster there is nothing to talk to, and the page says how to get one.
-      return connections.selected === undefined ? layout.showDock('terminal') : app.openTerminal(connections.selected)
+      return app.enterTerminal(true)
     case 'home':
       layout.view = 'home'
       return

@@ -126,6 +126,8 @@ export class App {
   goingOn = $state(false)
   #isRemembered = false
   #switchCount = 0
+  #choiceCount = 0
+  readonly #followedChoices = new WeakSet<object>()
   #isFirstLoad = true
   /** Connections that have been shown before. A new one opens a terminal on its own. */
   #shown: readonly string[] = []
@@ -267,18 +269,25 @@ export class App {
     return work().finally(() => this.#switchCount--)
   }
 
-  enterTerminal(): void {
+  /** @param isNew in a new tab */
+  enterTerminal(isNew = false): void {
     if (this.#switchCount > 0) return this.notices.tell(this.messages.app.stillConnecting, '', 'warn')
     const { selected } = this.connections
-    if (selected !== undefined && this.layout.view === 'keys' && !this.layout.dockShown)
-      this.#showTerminalOfKeys(selected)
+    if (selected !== undefined && isNew) this.#addTerminal(selected)
+    else if (selected !== undefined) {
+      if (!this.layout.dockShown) this.terminals.showFor(selected.connectionId)
+      if (this.layout.view === 'keys') this.showTerminalOfKeys(selected)
+    }
     this.layout.showDock('terminal')
     this.terminals.focus()
   }
 
-  /** The terminal that appears below the keys must be in their database and group. */
-  #showTerminalOfKeys(connection: ConnectionInfo): void {
+  /** The terminal below the keys follows each choice of their database and group, once: a later SELECT there is the user's choice too. */
+  showTerminalOfKeys(connection: ConnectionInfo): void {
     const { connectionId } = connection
+    const chosen = this.connections.chosenFor(connectionId)
+    if (chosen === undefined || this.#followedChoices.has(chosen)) return
+    this.#followedChoices.add(chosen)
     const { db, group } = this.connections.addressOf(connectionId).keyspace
     const fitting = this.terminals.tabs.filter(
       (tab) =>
@@ -288,13 +297,14 @@ export class App {
     )
     if (fitting.length === 0) this.#addTerminal(connection)
     else if (fitting.every(({ tabId }) => tabId !== this.terminals.activeId))
-      this.terminals.activate(fitting.at(-1)!.tabId)
+      this.terminals.activeId = fitting.at(-1)!.tabId
   }
 
   /** Opens a saved connection and shows it. */
   async openSaved(profileId: string): Promise<void> {
     if (this.connections.saved.some((saved) => saved.profileId === profileId && saved.awaitsAcceptance))
       return this.layout.openConnect({ profileId })
+    const turn = ++this.#choiceCount
     const result = await this.switching(() =>
       this.connections.openSaved(profileId).finally(() => this.connections.refresh()),
     )
@@ -302,8 +312,12 @@ export class App {
       return FIXED_IN_DIALOG.has(result.code)
         ? this.layout.openConnect({ profileId, failure: result })
         : this.notices.fail(result)
+    // The user has chosen another connection meanwhile.
+    if (turn !== this.#choiceCount) return
     // A dialog of the present connection would close, with what was typed in it.
-    if (document.querySelector('dialog[open]') === null) await this.showConnection(result.value.connectionId)
+    if (this.layout.dialog !== 'palette' && document.querySelector('dialog[open]') !== null)
+      return this.notices.tell(this.messages.app.openedBehind(result.value.name), '', 'warn')
+    await this.showConnection(result.value.connectionId)
   }
 
   /** Opens again what was open when the app was last used, with its terminals. */
@@ -325,6 +339,7 @@ export class App {
 
   /** Goes to a connection that the user has asked for. Home and pasted output give way. */
   showConnection(connectionId: string): Promise<void> {
+    this.#choiceCount++
     if (!this.layout.showsConnection) this.layout.view = 'topology'
     this.#returnToViewOf(connectionId)
     return this.#select(connectionId)
@@ -469,9 +484,13 @@ export class App {
   }
 
   #dropTerminalsOfGone(): void {
+    const { activeId } = this.terminals
     for (const tab of this.terminals.tabs) {
       if (!this.connections.list.some((connection) => connection.connectionId === tab.connectionId))
         this.terminals.close(tab.tabId)
     }
+    // The next tab may be of another connection than the one that is shown now.
+    const { selectedId } = this.connections
+    if (this.terminals.activeId !== activeId && selectedId !== undefined) this.terminals.showFor(selectedId)
   }
 }

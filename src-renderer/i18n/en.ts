@@ -94,6 +94,7 @@ export const en = {
     enterIgnored: 'Enter did nothing.',
     enterIgnoredHint: 'Some of what you typed reached no field. Check the text first.',
     stillConnecting: 'Another connection is still opening, so the terminal did not get the focus.',
+    openedBehind: (name: string) => `${name} is open, but not shown: this dialog belongs to the connection before it.`,
     dismiss: 'Dismiss',
     close: 'Close',
     cancel: 'Cancel',

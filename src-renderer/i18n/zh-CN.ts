@@ -89,6 +89,7 @@ export const zhCN: Messages = {
     enterIgnored: '已忽略回车。',
     enterIgnoredHint: '你输入的部分内容没有进入任何输入框。请先检查文本。',
     stillConnecting: '另一个连接仍在打开，因此终端没有获得焦点。',
+    openedBehind: (name) => `${name} 已打开，但没有切换过去：当前对话框属于之前的连接。`,
     refused: '此地址无法打开 Slotscope。',
     refusedHint: '请打开 `slotscope web` 启动时打印的完整地址，包括末尾的 #token=…。每次启动，地址都会改变。',
     connecting: '正在连接 Slotscope…',

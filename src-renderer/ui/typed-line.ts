@@ -6,7 +6,7 @@ import { ignore } from './repeated-input.ts'
  */
 
 const MODIFIER = /^(Shift|Control|Alt|AltGraph|Meta|CapsLock)$/
-const WITHIN_LINE = /^(Backspace|Delete|ArrowLeft|ArrowRight)$/
+const WITHIN_LINE = /^(Backspace|Delete|Tab|ArrowLeft|ArrowRight)$/
 const FIELDS = 'textarea, select, input:not([type=checkbox], [type=radio], [type=range])'
 
 /** Some of the current line was typed where nothing took it. */

@@ -116,7 +116,7 @@ function placeCommands(app: App): PaletteCommand[] {
     { name: text.showTraces, icon: 'trace', run: () => layout.showDock('trace') },
     ...(connection === undefined
       ? []
-      : [{ name: text.newTerminal, icon: 'plus' as const, run: () => app.openTerminal(connection) }]),
+      : [{ name: text.newTerminal, icon: 'plus' as const, run: () => app.enterTerminal(true) }]),
   ]
 }
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
   import EmptyState from '../../ui/EmptyState.svelte'
   import PageSwitch from '../../ui/PageSwitch.svelte'
@@ -30,6 +31,11 @@
   $effect(() => {
     app.layout.isSpread = true
     return () => (app.layout.isSpread = false)
+  })
+
+  $effect(() => {
+    void shownId
+    if (app.layout.dockShown && app.layout.dockTab === 'terminal') untrack(() => app.showTerminalOfKeys(connection))
   })
 </script>
 

@@ -38,6 +38,13 @@
       : displayAddress(insights.stateOf(tab.terminalId)?.address ?? tab.before?.at ?? tab.node)
   }
 
+  function close({ tabId, connectionId }: TerminalTab) {
+    const wasActive = tabId === terminals.activeId
+    terminals.close(tabId)
+    if (wasActive) terminals.showFor(connectionId)
+    if (active?.connectionId === connectionId) terminals.focus()
+  }
+
   /** Without the focus the hint beside the tabs goes, and the button moves away under the pointer. */
   function keepFocus(event: MouseEvent) {
     if (event.target instanceof Element && event.target.closest('button') !== null) event.preventDefault()
@@ -93,15 +100,7 @@
                 {#if badge}<ShardBadge {...badge} />{/if}
                 <span class="truncate">{labelOf(tab)}</span>
               </button>
-              <button
-                type="button"
-                class="close"
-                aria-label={text.close(labelOf(tab))}
-                onclick={() => {
-                  terminals.close(tab.tabId)
-                  terminals.focus()
-                }}
-              >
+              <button type="button" class="close" aria-label={text.close(labelOf(tab))} onclick={() => close(tab)}>
                 <Icon name="close" size={12} />
               </button>
             </div>

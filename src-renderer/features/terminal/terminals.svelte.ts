@@ -10,6 +10,8 @@ import type { KeyTaker } from '../../ui/type-ahead.ts'
 import { Typists } from '../../ui/typing.ts'
 import { SessionWires, type TerminalScreen } from '../../app/session-wires.ts'
 
+const ESCAPE = '\x1b'
+
 export interface NodeTarget {
   readonly host: string
   readonly port: number
@@ -157,13 +159,13 @@ export class Terminals {
     else this.input(tabId, data)
   }
 
-  /** What is typed while the session starts waits for it. */
+  /** What is typed while the session starts waits for it, unless Escape follows. */
   input(tabId: number, data: string): void {
     if (data === '') return
     const terminalId = this.#wires.sessionOf(tabId)
     if (terminalId !== undefined) this.#typists.type(terminalId, data)
     else if (this.tabs.some((tab) => tab.tabId === tabId && tab.closedReason === undefined))
-      this.#wires.keepInput(tabId, this.#wires.takeInput(tabId) + data)
+      this.#wires.keepInput(tabId, data === ESCAPE ? '' : this.#wires.takeInput(tabId) + data)
   }
 
   async #type(terminalId: string, data: string): Promise<void> {

@@ -51,6 +51,19 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     return resolve
   }
 
+  async function save(name: string, port: number) {
+    await click('connect')
+    await page.getByTestId('connect-dialog').locator('[name=address]').fill(`127.0.0.1:${port}`)
+    await page.getByTestId('connect-dialog').locator('[name=name]').fill(name)
+    await click('connect-save')
+    await page.getByTestId('connect-dialog').waitFor({ state: 'hidden' })
+  }
+
+  async function disconnect(name: string) {
+    await page.getByRole('button', { name: `Disconnect ${name}` }).dispatchEvent('click')
+    await page.getByTestId('rail-connection').filter({ hasText: name }).waitFor({ state: 'detached' })
+  }
+
   async function open(name: string) {
     await page.getByTestId('keys-pattern').fill(name)
     await press('Enter')
@@ -161,11 +174,7 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     const [slow] = await startNodes('redis-server', 1, ['--save', ''])
     onTestFinished(() => slow.stop())
     await slow.call('set', 'kept', 'yes')
-    await click('connect')
-    await page.getByTestId('connect-dialog').locator('[name=address]').fill(`127.0.0.1:${slow.port}`)
-    await page.getByTestId('connect-dialog').locator('[name=name]').fill('far')
-    await click('connect-save')
-    await page.getByTestId('connect-dialog').waitFor({ state: 'hidden' })
+    await save('far', slow.port)
     await press('Control+1')
     await page.getByTestId('terminal').click()
     await holdNextCall(page, 'profile.open')
@@ -182,8 +191,7 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await page.keyboard.type('set asked 1\n')
     await until('the last line has run', async () => (await slow.text('get', 'asked')) === '1')
     expect([await server.text('get', 'kept'), await slow.text('get', 'kept')]).toEqual(['yes', 'yes'])
-    await page.getByRole('button', { name: 'Disconnect far' }).dispatchEvent('click')
-    await page.getByTestId('rail-connection').filter({ hasText: 'far' }).waitFor({ state: 'detached' })
+    await disconnect('far')
   })
 
   it('types into Run commands after going there from the terminal', async () => {
@@ -215,7 +223,41 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await press('Control+Backquote')
     await page.keyboard.type('set third 1\n')
     await until('the key is in database 3', async () => (await server.text('info', 'keyspace')).includes('db3:keys=1'))
+    await page.getByTestId('keys-database').focus()
+    await page.getByTestId('keys-database').selectOption('4')
+    await press('Control+Backquote')
+    await page.keyboard.type('set fourth 1\n')
+    await until('the key is in database 4', async () => (await server.text('info', 'keyspace')).includes('db4:keys=1'))
+    await page.getByTestId('keys-database').focus()
     await page.getByTestId('keys-database').selectOption('0')
+  })
+
+  it('stays in Run commands with a Tab that comes before the list, and leaves it after Escape', async () => {
+    const isInEditor = () => page.evaluate(() => document.activeElement.matches('[data-editor]'))
+    await click('keys-page-commands')
+    await page.getByTestId('commands-draft').click()
+    await page.keyboard.type('nothing')
+    await press('Tab', 'Tab', 'Tab')
+    expect(await isInEditor()).toBe(true)
+    await press('Escape', 'Escape', 'Tab')
+    expect(await isInEditor()).toBe(false)
+    await click('keys-page-browse')
+  })
+
+  it('stays with the connection chosen last, and its terminal, when one chosen earlier opens', async () => {
+    const [slow] = await startNodes('redis-server', 1, ['--save', ''])
+    onTestFinished(() => slow.stop())
+    await save('late', slow.port)
+    await holdNextCall(page, 'profile.open')
+    await page.getByText('late', { exact: true }).click()
+    await click('rail-connection')
+    await releaseCall(page)
+    await page.getByTestId('rail-connection').filter({ hasText: 'late' }).waitFor(WAIT)
+    await page.waitForTimeout(1000)
+    await press('Control+Backquote')
+    await page.keyboard.type('set chosen 1\n')
+    await has('chosen', '1')
+    await disconnect('late')
   })
 
   it('is told if the editor does not load', async () => {

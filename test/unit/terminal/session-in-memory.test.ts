@@ -163,6 +163,14 @@ describe('a terminal session', () => {
     expect(nodes.heard.filter((line) => line === '1 ping')).toHaveLength(1)
   })
 
+  it('drops what was typed ahead at Escape', async () => {
+    const nodes = cluster()
+    const opened = await terminalOn(nodes)
+    opened.session.input('get b\rping\r\x1b\x1b[Cget b\r')
+    await until('both are answered', () => opened.screen.text.split('"1"').length === 3)
+    expect(nodes.heard).not.toContain('1 ping')
+  })
+
   it('runs none of too many lines that were typed ahead, and says so', async () => {
     const nodes = cluster()
     const opened = await terminalOn(nodes)

@@ -112,6 +112,7 @@
 
   async function run(typed: Text | undefined) {
     isScopeAsked = false
+    if (draft.isBusy) return app.notices.tell(text.stillRunning, '', 'warn')
     const plan = typed && (await draft.check(typed))
     if (plan === undefined) return
     // By now `connection` may be another one, and nobody would see the confirmation.

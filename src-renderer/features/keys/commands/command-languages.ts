@@ -92,10 +92,16 @@ async function commandsAt(
   return { from: context.pos - typed.length, options, filter: false }
 }
 
+/** There a Tab is meant to complete, also if the list is not there yet. Were it to leave the editor, the rest of the line would go elsewhere. */
+function isAfterWord({ state }: EditorView): boolean {
+  const { head } = state.selection.main
+  return /\S/.test(state.sliceDoc(Math.max(0, head - 1), head))
+}
+
 /** Tab completes, as in the terminal. Enter always begins a new line, also after a whole name such as MULTI. */
 function completing(source: CompletionSource): Extension {
   const keys = keymap.of([
-    { key: 'Tab', run: acceptCompletion },
+    { key: 'Tab', run: (view) => acceptCompletion(view) || isAfterWord(view) },
     { key: 'Ctrl-Space', run: startCompletion },
     { key: 'Escape', run: closeCompletion },
     { key: 'ArrowDown', run: moveCompletionSelection(true) },

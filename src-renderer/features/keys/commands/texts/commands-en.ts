@@ -14,6 +14,7 @@ export const commandsEn = {
       commands: 'Nothing ran, since some text is selected. Choose Run all, or Run selected lines (Ctrl+Shift+Enter).',
       lua: 'Nothing ran, since some text is selected. A script only runs as a whole: choose Run.',
     },
+    stillRunning: 'This did not run: the commands before it have not ended.',
     leftEarly: 'No command ran, since you left the page while they were checked.',
     runSelection: 'Run selected lines',
     stop: 'Stop',

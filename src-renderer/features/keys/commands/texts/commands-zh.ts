@@ -14,6 +14,7 @@ export const commandsZh: typeof commandsEn = {
       commands: '有文本被选中，因此没有运行。请选择“全部运行”或“运行所选的行”（Ctrl+Shift+Enter）。',
       lua: '有文本被选中，因此没有运行。脚本只能整体运行，请选择“运行”。',
     },
+    stillRunning: '未运行：之前的命令尚未结束。',
     leftEarly: '你在检查命令期间离开了页面，因此没有运行任何命令。',
     runSelection: '运行所选的行',
     stop: '停止',

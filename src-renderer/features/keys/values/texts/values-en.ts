@@ -189,7 +189,7 @@ export const valuesEn = {
     page: (page: number, rowCount: number) => `Page ${page}: ${rowCount} shown`,
     nothingFound: 'Nothing found.',
     tooLongToOpen: 'This name is too long to open.',
-    memberGone: 'This member is no longer there.',
+    memberGone: 'This value is no longer there.',
     back: 'Back to the members',
     add: 'Add',
     addTitles: {

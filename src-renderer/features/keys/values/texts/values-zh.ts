@@ -197,7 +197,7 @@ export const valuesZh: typeof valuesEn = {
     page: (page, rowCount) => `第 ${page} 页：${rowCount} 项`,
     nothingFound: '没有找到。',
     tooLongToOpen: '名称太长，无法打开。',
-    memberGone: '这个成员已不存在。',
+    memberGone: '这个值已不存在。',
     back: '返回成员列表',
     add: '添加',
     addTitles: { hash: '添加字段', list: '添加元素', set: '添加成员', zset: '添加成员', stream: '添加条目' },
