@@ -22,6 +22,7 @@ import { Gossip } from '../features/gossip/gossip.svelte.ts'
 import { HealthChecks } from '../features/change/health-checks.svelte.ts'
 import { Keys } from '../features/keys/keys.svelte.ts'
 import { Lab } from '../features/lab/lab.svelte.ts'
+import { showTerminalOfKeys } from '../features/terminal/terminal-of-keys.ts'
 import { inSequence } from '../i18n/in-sequence.ts'
 import { dropFocus } from '../ui/typed-line.ts'
 import { Language } from '../i18n/language.svelte.ts'
@@ -127,7 +128,6 @@ export class App {
   #isRemembered = false
   #switchCount = 0
   #choiceCount = 0
-  readonly #followedChoices = new WeakSet<object>()
   #isFirstLoad = true
   /** Connections that have been shown before. A new one opens a terminal on its own. */
   #shown: readonly string[] = []
@@ -276,28 +276,10 @@ export class App {
     if (selected !== undefined && isNew) this.#addTerminal(selected)
     else if (selected !== undefined) {
       if (!this.layout.dockShown) this.terminals.showFor(selected.connectionId)
-      if (this.layout.view === 'keys') this.showTerminalOfKeys(selected)
+      if (this.layout.view === 'keys') showTerminalOfKeys(this, selected)
     }
     this.layout.showDock('terminal')
     this.terminals.focus()
-  }
-
-  /** The terminal below the keys follows each choice of their database and group, once: a later SELECT there is the user's choice too. */
-  showTerminalOfKeys(connection: ConnectionInfo): void {
-    const { connectionId } = connection
-    const chosen = this.connections.chosenFor(connectionId)
-    if (chosen === undefined || this.#followedChoices.has(chosen)) return
-    this.#followedChoices.add(chosen)
-    const { db, group } = this.connections.addressOf(connectionId).keyspace
-    const fitting = this.terminals.tabs.filter(
-      (tab) =>
-        tab.connectionId === connectionId &&
-        tab.follows === group &&
-        (this.terminalInsights.stateOf(tab.terminalId)?.db ?? tab.db ?? db) === db,
-    )
-    if (fitting.length === 0) this.#addTerminal(connection)
-    else if (fitting.every(({ tabId }) => tabId !== this.terminals.activeId))
-      this.terminals.activeId = fitting.at(-1)!.tabId
   }
 
   /** Opens a saved connection and shows it. */

@@ -5,6 +5,7 @@
   import PageSwitch from '../../ui/PageSwitch.svelte'
   import { getApp } from '../../app/app-state.svelte.ts'
   import { keyspaceId } from '../connect/connections.svelte.ts'
+  import { showTerminalOfKeys } from '../terminal/terminal-of-keys.ts'
   import { KEY_PAGES } from './keys.svelte.ts'
   import BulkDialogs from './bulk/BulkDialogs.svelte'
   import BulkPage from './bulk/BulkPage.svelte'
@@ -35,7 +36,7 @@
 
   $effect(() => {
     void shownId
-    if (app.layout.dockShown && app.layout.dockTab === 'terminal') untrack(() => app.showTerminalOfKeys(connection))
+    if (app.layout.dockShown && app.layout.dockTab === 'terminal') untrack(() => showTerminalOfKeys(app, connection))
   })
 </script>
 
