@@ -62,7 +62,7 @@ async function moveToSlot(source: KeyLine, target: KeyLine): Promise<EditOutcome
   const there = await readHead(target)
   if (there.type !== 'none') return 'exists'
   if (Math.max(seen.head.memoryBytes ?? 0, seen.dump.bytes.length) > SMALL_KEY_BYTES)
-    await requireRoomForCopy(source, there.node)
+    await requireRoomForCopy(source, there.node, seen.dump.bytes.length)
   const writtenOver = await connectionTo(target)
   const restored = await writeOnce(
     target,

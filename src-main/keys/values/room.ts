@@ -12,11 +12,15 @@ const SPARE_BYTES = 1024 * 1024
 /** A cache is always full, and its smaller values must stay editable. */
 const SMALL_VALUE_BYTES = 256 * 1024
 
-/** The usual sample can be far below a key's size, so all of it is measured. @throws ValueRefusal */
-export function requireRoomForCopy(source: KeyLine, node: NodeLabel): Promise<void> {
+/**
+ * The usual sample can be far below a key's size, so all of it is measured.
+ * @param guessedBytes counts for a user who may not run MEMORY USAGE
+ * @throws ValueRefusal
+ */
+export function requireRoomForCopy(source: KeyLine, node: NodeLabel, guessedBytes = Infinity): Promise<void> {
   return requireRoom(source, node, valueMessages.wouldEvict, async () => {
     const [usage] = await source.ask(['MEMORY', 'USAGE', source.key, 'SAMPLES', '0'])
-    return numberOf(usage) ?? Infinity
+    return numberOf(usage) ?? guessedBytes
   })
 }
 

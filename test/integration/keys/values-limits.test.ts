@@ -386,6 +386,17 @@ describe.each(KINDS)('edits within limits: %s', { timeout: 120_000 }, (kind) => 
       expect(await target.call('MGET', '{a}k', '{a}other')).toEqual(['old', 'kept'])
     })
 
+    it('a user without MEMORY USAGE renames a large key into a node that evicts but has room', async () => {
+      const { rename } = await as('~*', '+@all', '-memory')
+      const value = Array.from({ length: 10_000 }, (_, at) => Math.sin(at)).join()
+      await source.call('SET', '{b}k', value)
+      onTestFinished(async () => void (await target.call('CONFIG', 'SET', 'maxmemory', 0)))
+      await target.call('CONFIG', 'SET', 'maxmemory', '200mb')
+      await target.call('CONFIG', 'SET', 'maxmemory-policy', 'allkeys-lru')
+      expect(await rename('{b}k', '{a}k')).toBe('done')
+      expect([await source.call('DBSIZE'), await target.call('GET', '{a}k')]).toEqual([0, value])
+    })
+
     it('a rename to a full node leaves the key as it is, and evicts no other', async () => {
       const { rename } = await as('~*', '+@all')
       await source.call('SET', '{b}k', 'v'.repeat(3_000_000), 'EX', 600)
