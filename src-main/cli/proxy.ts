@@ -122,7 +122,7 @@ async function serve(program: Command, seed: NodeAddress | undefined, options: O
         : readyText(proxy, options),
     )
     await signalled
-    proxy.close()
+    await proxy.stop()
     const { report } = proxy.recorder
     io.stdout.write(options.json === true ? `${JSON.stringify({ report })}\n` : `\n${reportLines(report).join('\n')}\n`)
     return 0

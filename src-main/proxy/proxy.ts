@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net'
+import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../shared/bytes.ts'
 import { bytesFromText } from '../shared/text.ts'
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
@@ -31,6 +32,7 @@ import { english } from '../shared/message.ts'
 import { SlotMap } from './slot-map.ts'
 
 const SWEEP_EVERY_MS = 500
+const LAST_READING_TIMEOUT_MS = 2000
 
 export interface ProxyOptions extends OpenTarget, RecorderOptions, MemoryLimits {
   readonly place: ListenPlace
@@ -119,16 +121,28 @@ export class ClusterProxy {
     await this.#nodePorts?.open(nodes.map((address) => this.#parts.map.node(address)))
   }
 
+  /** Closes, for a final report. Applications may have found the successor of a primary before the proxy has. */
+  async stop(): Promise<void> {
+    this.#stopServing()
+    if (this.recorder.outages.hasOpen)
+      await Promise.race([this.#parts.map.refresh(0), delay(LAST_READING_TIMEOUT_MS, undefined, { ref: false })])
+    this.close()
+  }
+
   /** Closes all connections. The network path stays open: it belongs to the caller. */
   close(): void {
+    this.#stopServing()
     clearInterval(this.#timer)
     this.#time.close()
     this.#unlisten?.()
+    this.#parts.map.close()
+    this.recorder.sweep(Infinity)
+  }
+
+  #stopServing(): void {
     this.#listener?.close()
     this.#nodePorts?.close()
     this.#dropClients()
-    this.#parts.map.close()
-    this.recorder.sweep(Infinity)
   }
 
   async #listen(): Promise<void> {

@@ -44,11 +44,11 @@ export class Proxies {
     return this.stateOf(connectionId)!
   }
 
-  stop(connectionId: string): ProxyState {
+  async stop(connectionId: string): Promise<ProxyState> {
     const kept = this.#of(connectionId)
-    kept.proxy.close()
+    await kept.proxy.stop()
     kept.isRunning = false
-    return this.stateOf(connectionId)!
+    return stateOf(kept)
   }
 
   clear(connectionId: string): ProxyState {
@@ -58,16 +58,7 @@ export class Proxies {
 
   stateOf(connectionId: string): ProxyState | undefined {
     const kept = this.#kept.get(connectionId)
-    return (
-      kept && {
-        isRunning: kept.isRunning,
-        mode: kept.start.mode,
-        port: kept.proxy.port,
-        isTls: kept.start.tls !== undefined,
-        nodePorts: kept.proxy.nodePorts,
-        report: kept.proxy.recorder.report,
-      }
-    )
+    return kept && stateOf(kept)
   }
 
   #of(connectionId: string): Kept {
@@ -99,6 +90,11 @@ export class Proxies {
       }),
     )
   }
+}
+
+function stateOf({ isRunning, start, proxy }: Kept): ProxyState {
+  const { port, nodePorts, recorder } = proxy
+  return { isRunning, mode: start.mode, port, isTls: start.tls !== undefined, nodePorts, report: recorder.report }
 }
 
 export function proxyCalls(proxies: Proxies): CallTable<keyof ProxyAnswers> {

@@ -32,6 +32,10 @@ export class Outages {
     this.#map = map
   }
 
+  get hasOpen(): boolean {
+    return this.#open.size > 0
+  }
+
   /** A command that was sent at this time has got no reply until now. */
   noteSilence(node: NodeAddress, sentAtMs: number, nowMs: number): void {
     const past = this.#ended.findLast(

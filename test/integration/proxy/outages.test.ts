@@ -4,7 +4,7 @@ import { clusterClient } from '../../tools/support/cluster-client.ts'
 import { isKindMissing } from '../../tools/support/server-kinds.ts'
 import { until } from '../../tools/support/until.ts'
 import { TribCluster } from '../trib/trib-cluster.ts'
-import { clientAt, proxyFor } from './proxy-lab.ts'
+import { clientAt, portFor, proxyFor } from './proxy-lab.ts'
 import { CLOSED, LATE, RawClient } from './raw-client.ts'
 
 /* The key a is on the third primary, b on the first. */
@@ -164,6 +164,18 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('while a
     expect((await proxy.stop()).tableFailure).toContain('did not accept the user name or password')
   })
 
+  it('the final report names a failover that has only just happened', async () => {
+    const cluster = await startCluster()
+    const proxy = await proxyFor('recording', [cluster.address(0)])
+    const { port } = cluster.nodes[2]!
+    await cluster.nodes[2]!.crash()
+    await clientAt(portFor(proxy, cluster.nodes[2]!)).ask('GET a')
+    await until('a replica has taken over', async () =>
+      (await cluster.nodes[0]!.call('cluster', 'slots')).every(([, , owner]) => owner[1] !== port),
+    )
+    expect((await proxy.stop()).outages).toMatchObject([{ node: { port }, successor: {}, isOver: true }])
+  })
+
   it('the report names the failover, and blames the client for nothing that follows from it', async () => {
     const cluster = await startCluster()
     const proxy = await proxyFor('recording', [cluster.address(0)])
@@ -181,7 +193,6 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('while a
     for (let round = 0; round < 5; round++) await writeAll()
     await cluster.nodes[2]!.crash()
     await until('all writes succeed again', async () => !(await writeAll()).includes(false), 60_000)
-    await delay(300)
     const { outages, findings } = await proxy.stop()
     expect(findings.map(({ code }) => code)).toEqual([])
     expect(outages).toMatchObject([
