@@ -71,7 +71,7 @@ export function openActionMenu(
 }
 
 function entryOf(action: Action, about: string, app: App): MenuEntry {
-  const label = actionText(action.name, app.messages)
+  const label = actionText(action, app.messages)
   return {
     id: action.name,
     label,

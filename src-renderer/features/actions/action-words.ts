@@ -1,4 +1,4 @@
-import type { ActionName, SandboxActionName } from './action.ts'
+import type { Action, SandboxActionName } from './action.ts'
 import type { NodeAction } from '../sandbox/node-actions.ts'
 import type { Messages } from '../../i18n/en.ts'
 
@@ -13,8 +13,11 @@ const SANDBOX_ACTIONS: Readonly<Record<SandboxActionName, NodeAction | 'start'>>
 }
 
 /** An action's name where it is clear what it is done to. */
-export function actionText(name: ActionName, { actions, nodeActions }: Messages): string {
-  return name in SANDBOX_ACTIONS
-    ? nodeActions[SANDBOX_ACTIONS[name as SandboxActionName]]
-    : actions.names[name as keyof Messages['actions']['names']]
+export function actionText(action: Action, { actions, nodeActions, app }: Messages): string {
+  const { name } = action
+  const text =
+    name in SANDBOX_ACTIONS
+      ? nodeActions[SANDBOX_ACTIONS[name as SandboxActionName]]
+      : actions.names[name as keyof Messages['actions']['names']]
+  return 'subject' in action && action.subject !== undefined ? `${text}${app.colon}${action.subject}` : text
 }

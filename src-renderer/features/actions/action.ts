@@ -101,7 +101,8 @@ export interface Choice {
 export type WhyNot = 'no-other-primary' | 'no-replica' | 'has-slots' | FaultBar
 
 export type Action =
-  | { readonly name: ActionName; readonly act: Act }
+  /** `subject` tells apart several of one name. */
+  | { readonly name: ActionName; readonly act: Act; readonly subject?: string | undefined }
   | { readonly name: ActionName; readonly whyNot: WhyNot | CodedMessage }
 
 /** A cluster as the actions look at it. */

@@ -148,6 +148,7 @@ function sentinelActions({ sentinelGroups = [] }: Topology): Action[] {
     return [
       {
         name: 'sentinel-failover',
+        subject: sentinelGroups.length > 1 ? name : undefined,
         act: {
           do: 'terminal',
           node: { host: sentinel.host, port: sentinel.port },

@@ -31,7 +31,7 @@
 
   /** Which node is started is not clear from the sentence. */
   function labelOf(action: Action): string {
-    const text = actionText(action.name, app.messages)
+    const text = actionText(action, app.messages)
     return 'act' in action && action.act.do === 'sandbox' ? `${text}${app.messages.app.colon}${action.act.port}` : text
   }
 </script>

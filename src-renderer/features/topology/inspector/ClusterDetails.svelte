@@ -151,7 +151,7 @@
           title={whyNotText(action, app.messages)}
           onclick={() => runAction(action, app)}
         >
-          <Icon name={ACTION_ICONS[action.name]} size={14} />{actionText(action.name, app.messages)}
+          <Icon name={ACTION_ICONS[action.name]} size={14} />{actionText(action, app.messages)}
         </button>
       {/each}
       {#if isCluster}<button

@@ -23,7 +23,7 @@
       disabled={'whyNot' in action}
       onclick={() => runAction(action, app)}
     >
-      <Icon name={ACTION_ICONS[action.name]} size={14} />{actionText(action.name, app.messages)}
+      <Icon name={ACTION_ICONS[action.name]} size={14} />{actionText(action, app.messages)}
     </button>
     {#if 'whyNot' in action}<small class="text-note">{whyNotText(action, app.messages)}</small>{/if}
   {/each}
