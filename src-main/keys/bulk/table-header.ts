@@ -64,10 +64,8 @@ const TELLING: readonly (readonly [RegExp, what: Message, advice: Message])[] = 
 /** Files that have no header since they are no such table. */
 const OTHER_FORMS: readonly (readonly [RegExp, Message])[] = [
   [/^[0-9a-f]*[,;\t](?:[0-9a-f]{2}){12,}(?:[,;\t]-?\d+)?\r?$/im, fileMessages.hexDumps],
-  [
-    /^(?:\*\d+\r?\n\$\d|(?:SET|SETEX|MSET|HM?SET|[LR]PUSH|[SZX]ADD|JSON\.SET|RESTORE|SELECT) [^ ])/im,
-    fileMessages.commandList,
-  ],
+  [/^\*\d+\r?\n\$\d/m, fileMessages.protocol],
+  [/^(?:SET|SETEX|MSET|HM?SET|[LR]PUSH|[SZX]ADD|JSON\.SET|RESTORE|SELECT) [^ ]/im, fileMessages.commandList],
 ]
 const DELIMITERS = [',', ';', '\t', '|']
 const MAX_LINES_ABOVE = 20

@@ -40,6 +40,7 @@ export const fileMessages = defineMessages('file', {
   hexDumps:
     'this file holds keys and DUMP payloads in hex, as some other Redis GUIs export them; import it with the tool that wrote it',
   exportChanged: (path: string) => `${path} was changed or moved after its export.`,
+  protocol: 'this file is in the Redis protocol, not a table; send it with: slotscope cli -n DATABASE --pipe',
   commandList: 'this file is a list of commands, not a table; open it in Keys › Run commands',
   columnTwice: (line: number) => `two columns in line ${line} have the same meaning; remove one of them`,
   noHeader: 'this file has no header with the columns "key" and "value"; add one as its first line',

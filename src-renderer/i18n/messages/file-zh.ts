@@ -37,6 +37,7 @@ export const fileZh: Translations['file'] = {
   splitByDatabase: '请为每个数据库各建一个不含此列的文件，分别导入',
   hexDumps: '文件中是十六进制的键和 DUMP 数据，一些其他的 Redis 图形工具这样导出。请用生成它的工具导入。',
   exportChanged: (path) => `${path} 在导出之后被改动或移动过。`,
+  protocol: '这是 Redis 协议格式的文件，不是表格。请用以下命令发送：slotscope cli -n DATABASE --pipe',
   commandList: '这是命令列表，不是表格。请在“键 › 运行命令”中打开它。',
   columnTwice: (line) => `第 ${line} 行有两列含义相同，请删去其中一列。`,
   noHeader: '文件没有包含“key”和“value”两列的表头，请在第一行加上。',

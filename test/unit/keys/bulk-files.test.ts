@@ -198,6 +198,7 @@ describe('a table to import', () => {
     ['UTF-8', Buffer.from('key,value\nk,\xe9t\xe9\n', 'latin1')],
     ['DUMP payloads in hex', '61,00036f6e650c00cd2583b4a692df57,-1\n'],
     ['list of commands', 'SET a "b"\nHSET h f v\n'],
+    ['--pipe', '*3\r\n$3\r\nSET\r\n$1\r\na\r\n$1\r\nb\r\n'],
     ['workbook', 'PK\x03\x04'],
     ['empty', ''],
     ['one JSON document', '[\n{"key":"a"}]'],
