@@ -6,6 +6,7 @@ import type { NodeConnection } from '../../client/node-connection.ts'
 import { valueMessages } from '../messages/value.ts'
 import { accepted, type Command, type KeyLine, lacksScripts, numberOf, ValueRefusal } from './key-line.ts'
 import { isBarred, requireRights } from './rights.ts'
+import { requireRoomForValue } from './room.ts'
 import type { EditOutcome } from './value-data.ts'
 import { LUA_VERSION, versionOf } from './version.ts'
 
@@ -64,6 +65,11 @@ return 0`
 export async function writeChecked(line: KeyLine, plan: CheckedWrite): Promise<EditOutcome> {
   const { checks, writes } = plan
   await requireRights(line, writes.slice(1))
+  const stored = writes.filter(([name]) => !FREEING.test(name!)).flat()
+  await requireRoomForValue(
+    line,
+    stored.reduce((sum, { length }) => sum + length, 0),
+  )
   const commands = [...checks.map(({ command }) => command), ...writes].flatMap((command) => [
     String(command.length),
     ...command,

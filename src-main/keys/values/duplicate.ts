@@ -1,11 +1,10 @@
 import { keySlot } from '../../shared/key-slot.ts'
-import { WRITE_TOLERANCE_MS } from '../bulk/key-writer.ts'
 import { valueMessages } from '../messages/value.ts'
 import { copyByElements } from './copy-by-elements.ts'
-import { readHead } from './key-head.ts'
+import { outlives, readHead } from './key-head.ts'
 import { type KeyLine, ValueRefusal } from './key-line.ts'
 import { requireRoomForCopy } from './room.ts'
-import type { EditOutcome, KeyHead } from './value-data.ts'
+import type { EditOutcome } from './value-data.ts'
 
 /** COPY takes only one slot, and holds a server up for as long as a large key takes. Never overwrites a key. @throws ValueRefusal */
 export async function duplicate(source: KeyLine, target: KeyLine): Promise<EditOutcome> {
@@ -23,15 +22,7 @@ export async function duplicate(source: KeyLine, target: KeyLine): Promise<EditO
     if (!(error instanceof ValueRefusal)) throw error
   })
   if (copy?.type !== type) return 'unknown'
-  return outlives(copy, { ttlMs, askedAtMs }) ? 'partial' : 'done'
-}
-
-/** A TTL counts from when the node runs the write, which may have waited there. */
-export function outlives(
-  { ttlMs: copyTtlMs = -1 }: KeyHead,
-  { ttlMs, askedAtMs }: { readonly ttlMs: number; readonly askedAtMs: number },
-): boolean {
-  return ttlMs !== -1 && performance.now() + copyTtlMs > askedAtMs + ttlMs + WRITE_TOLERANCE_MS
+  return outlives(copy, { ttlMs, askedAtMs }) ? 'outlives' : 'done'
 }
 
 /** The copy would wait for the end of the move, which may never come. */

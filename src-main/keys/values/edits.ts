@@ -19,7 +19,6 @@ import { duplicate } from './duplicate.ts'
 import { accepted, bytesOf, type Command, KeyLine, numberOf, ValueRefusal } from './key-line.ts'
 import { changeItem, removeItem } from './list-edits.ts'
 import { fieldTtls } from './member-pages.ts'
-import { requireRoomForValue } from './room.ts'
 import { rename } from './rename.ts'
 import { DELETIONS, isBarred } from './rights.ts'
 import { applyStreamEdit } from './stream-edits.ts'
@@ -112,7 +111,6 @@ async function change(line: KeyLine, place: Place, version: string, value: Bytes
   if (place.type === 'stream') throw new ValueRefusal(valueMessages.streamEntriesFixed)
   if (place.type === 'array' || place.type === 'vectorset') throw new ValueRefusal(valueMessages.onlyShown)
   if (!(parseInt(version, 10) <= WHOLE_BYTES)) throw new ValueRefusal(valueMessages.notReadWhole)
-  await requireRoomForValue(line, value.length)
   const checks = isUnchanged(key, place, version)
   if (place.type === 'string') return writeChecked(line, { checks, writes: [['SET', key, value, 'XX', 'KEEPTTL']] })
   if (place.type === 'ReJSON-RL') return changeDocument(line, checks, value)

@@ -83,14 +83,17 @@ async function findString(line: KeyLine, startByte: number): Promise<Found | und
 }
 
 async function findRange(line: KeyLine, startByte: number, countBytes: number): Promise<Found | undefined> {
-  const [range, length, type] = (
+  // The bytes come last: while they wait to be sent, a full node evicts keys for them at the next command.
+  const [type, length, range] = (
     await line.ask(
-      ['GETRANGE', line.key, String(startByte), String(startByte + countBytes - 1)],
-      ['STRLEN', line.key],
       ['TYPE', line.key],
+      ['STRLEN', line.key],
+      ['GETRANGE', line.key, String(startByte), String(startByte + countBytes - 1)],
     )
   ).map(accepted)
-  return bytesOf(type) === 'none' ? undefined : { bytes: bytesOf(range), sizeBytes: numberOf(length) ?? 0, version: '' }
+  const [bytes, sizeBytes] = [bytesOf(range), numberOf(length) ?? 0]
+  const hasGone = bytesOf(type) === 'none' || (bytes === '' && sizeBytes > startByte)
+  return hasGone ? undefined : { bytes, sizeBytes, version: '' }
 }
 
 async function findMember(

@@ -174,4 +174,14 @@ export type Edit =
  * only the first is known to have run. `lacking`: the duplicate of a stream lacks some of its state.
  */
 export type EditOutcome =
-  'done' | 'changed' | 'exists' | 'gone' | 'unknown' | 'unconfirmed' | 'both' | 'raced' | 'partial' | 'lacking'
+  | 'done'
+  | 'changed'
+  | 'exists'
+  | 'gone'
+  | 'unknown'
+  | 'unconfirmed'
+  | 'both'
+  | 'raced'
+  | 'partial'
+  | 'lacking'
+  | 'outlives'

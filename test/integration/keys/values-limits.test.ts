@@ -376,14 +376,29 @@ describe.each(KINDS)('edits within limits: %s', { timeout: 120_000 }, (kind) => 
     })
 
     it('a large value is not saved where other keys would be evicted for it', async () => {
-      const { change } = await as('~*', '+@all')
+      const { change, edit } = await as('~*', '+@all')
       await target.call('MSET', '{a}k', 'old', '{a}other', 'kept')
       onTestFinished(async () => void (await target.call('CONFIG', 'SET', 'maxmemory', 0)))
       const usedBytes = Number(/used_memory:(\d+)/.exec(await target.text('INFO', 'memory'))![1])
       await target.call('CONFIG', 'SET', 'maxmemory', usedBytes + 1_000_000)
       await target.call('CONFIG', 'SET', 'maxmemory-policy', 'allkeys-lru')
       await expect(change('{a}k', { type: 'string' }, 'v'.repeat(500_000))).rejects.toThrow('might evict other keys')
+      const member = { type: 'list', end: 'head', value: text('v'.repeat(500_000)) }
+      for (const kind of ['create', 'add'])
+        await expect(edit('{a}new', { kind, member })).rejects.toThrow('might evict other keys')
       expect(await target.call('MGET', '{a}k', '{a}other')).toEqual(['old', 'kept'])
+    })
+
+    it('a large string opens on a nearly full node without evicting a key', async () => {
+      const { open } = await as('~*', '+@all')
+      await open('{a}k', { type: 'string' })
+      await target.call('MSET', '{a}k', 'v'.repeat(1_500_000), '{a}other', 'kept')
+      onTestFinished(async () => void (await target.call('CONFIG', 'SET', 'maxmemory', 0)))
+      const usedBytes = Number(/used_memory:(\d+)/.exec(await target.text('INFO', 'memory'))![1])
+      await target.call('CONFIG', 'SET', 'maxmemory', usedBytes + 300_000)
+      await target.call('CONFIG', 'SET', 'maxmemory-policy', 'allkeys-lru')
+      expect(await open('{a}k', { type: 'string' })).toMatchObject({ sizeBytes: 1_500_000 })
+      expect(await target.call('EXISTS', '{a}k', '{a}other')).toBe(2)
     })
 
     it('a user without MEMORY USAGE renames a large key into a node that evicts but has room', async () => {

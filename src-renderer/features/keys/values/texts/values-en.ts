@@ -125,6 +125,7 @@ export const valuesEn = {
       `(only part ${part} of ${count} is shown; other parts may have changed)`,
     now: 'What the server has now',
     stranded: 'What you were editing is no longer there. Your draft is kept until you discard it.',
+    changedBeforeEdit: 'The value has changed since it was shown. The editor has the new one; click it to type.',
     finishDraft: 'Save or discard your draft first.',
     outcomes: {
       changed: 'It has changed on the server meanwhile, so nothing was written. Look at it again first.',
@@ -137,6 +138,8 @@ export const valuesEn = {
       both: 'The key was copied to the new name, but not deleted: it changed meanwhile, no replica got the copy, or a node refused, didn’t answer or put off the copy’s expiry. Look at both keys.',
       raced:
         'Another client changed the key at the same moment, and this edit may have replaced that change. Look at the key. A user who may run EVAL, or WATCH and MULTI, is safe from this.',
+      outlives:
+        'The copy was made, but expires later than the original, since its node was slow. Set its expiry again.',
       lacking: 'The copy was made, but lacks some of the stream’s pending entries or IDMP state.',
       partial:
         'Only the first step of this edit is known to be done: a node refused the rest or didn’t answer. Look at the key and its expiry.',

@@ -135,6 +135,7 @@ export const valuesZh: typeof valuesEn = {
     conflictInParts: (part, count) => `（只显示第 ${part} 段，共 ${count} 段；其他段也可能已被修改）`,
     now: '服务器上现在的值',
     stranded: '你正在编辑的内容已不存在。草稿会一直保留，直到你放弃它。',
+    changedBeforeEdit: '该值在显示之后已被修改。编辑器中是新的值，点击它即可输入。',
     finishDraft: '请先保存或放弃草稿。',
     outcomes: {
       changed: '它在服务器上已被修改，因此没有写入。请先重新查看。',
@@ -146,6 +147,7 @@ export const valuesZh: typeof valuesEn = {
       both: '键已复制到新键名，但原键没有删除：它在此期间被修改了，没有副本收到新键，或者有节点拒绝、没有回应或推迟了新键的过期时间。请检查这两个键。',
       raced:
         '另一个客户端在同一时刻修改了这个键，本次编辑可能覆盖了它的修改。请检查这个键。有权运行 EVAL，或 WATCH 和 MULTI 的用户不会遇到这种情况。',
+      outlives: '副本已创建，但由于节点响应慢，它比原键更晚过期。请重新设置它的过期时间。',
       lacking: '副本已创建，但缺少这个流的部分待确认条目或 IDMP 状态。',
       partial: '只能确定本次编辑的第一步已完成：节点拒绝了其余步骤或没有回应。请检查这个键及其过期时间。',
     },
