@@ -48,9 +48,11 @@
   {:else}
     <label class="field">
       <span>{text.address}</span>
+      <!-- svelte-ignore a11y_autofocus -->
       <input
         class="input mono"
         name="address"
+        autofocus
         {@attach selectAll}
         placeholder={text.addressPlaceholder}
         bind:value={form.fields.address}

@@ -38,6 +38,11 @@
       : displayAddress(insights.stateOf(tab.terminalId)?.address ?? tab.before?.at ?? tab.node)
   }
 
+  /** The marks at the top are those of the selected connection, and a terminal may be of another. */
+  function isProduction({ connectionId }: TerminalTab): boolean {
+    return app.connections.list.some((each) => each.connectionId === connectionId && each.environment === 'production')
+  }
+
   function close({ tabId, connectionId }: TerminalTab) {
     const wasActive = tabId === terminals.activeId
     terminals.close(tabId)
@@ -99,6 +104,11 @@
               >
                 {#if badge}<ShardBadge {...badge} />{/if}
                 <span class="truncate">{labelOf(tab)}</span>
+                {#if isProduction(tab)}
+                  <b class="production" data-testid="terminal-production">
+                    {app.messages.rail.environments.production}
+                  </b>
+                {/if}
               </button>
               <button type="button" class="close" aria-label={text.close(labelOf(tab))} onclick={() => close(tab)}>
                 <Icon name="close" size={12} />
@@ -198,7 +208,7 @@
     display: flex;
     align-items: center;
     gap: 6px;
-    max-width: 200px;
+    max-width: 260px;
     height: 26px;
     padding: 0 2px 0 10px;
     border: 0;
@@ -206,6 +216,12 @@
     font-size: var(--text-small);
     font-weight: 500;
     cursor: pointer;
+  }
+
+  .production {
+    flex: none;
+    color: var(--environment-production);
+    font-weight: 600;
   }
 
   .close {

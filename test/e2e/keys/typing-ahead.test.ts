@@ -214,6 +214,21 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     release()
     await page.getByTestId('value-draft').waitFor(WAIT)
     expect(await page.getByTestId('value-draft').innerText()).toBe('newer')
+    await page.getByText('The editor has the new one').waitFor(WAIT)
+    await picturesOf(page, 'changed-before-edit')
+    await click('value-discard')
+  })
+
+  it('types into the first field of the dialogs for an expiry and for a connection', async () => {
+    const focusedName = () => page.locator('dialog :focus').getAttribute('name')
+    await server.call('set', 'passing', 'v', 'ex', 600)
+    await open('passing')
+    await click('value-expiry')
+    expect(await focusedName()).toBe('count')
+    await press('Escape')
+    await click('connect')
+    expect(await focusedName()).toBe('address')
+    await press('Escape')
   })
 
   it('gets a terminal in the database that is chosen in Keys', async () => {
@@ -319,6 +334,8 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await press('Control+Enter')
     await page.getByTestId('rail-connection').filter({ hasNotText: 'shop' }).click()
     await page.getByTestId('commands-draft').getByText('hello world').waitFor(WAIT)
+    expect(await page.getByTestId('terminal-production').allInnerTexts()).toEqual(['Production'])
+    await picturesOf(page, 'terminal-production')
     await releaseCall(page)
     await page.getByTestId('rail-connection').filter({ hasText: 'shop' }).click()
     await click('commands-run')

@@ -70,7 +70,7 @@
   run={save}
   {onclose}
 >
-  {#key fieldRevision}<ExpiryField bind:ttlMs={chosenMs} oninput={() => (isTouched = true)} />{/key}
+  {#key fieldRevision}<ExpiryField autofocus bind:ttlMs={chosenMs} oninput={() => (isTouched = true)} />{/key}
   {#if endMs !== undefined}<p class="value-faint" data-testid="value-expiry-kept">
       {words.expiryKept(formatTimeLeft(Math.max(0, endMs - nowMs)))}
     </p>{/if}

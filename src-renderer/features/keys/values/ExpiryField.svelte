@@ -6,10 +6,11 @@
   interface Props {
     /** Without a time, it never expires. The field shows it rounded. */
     ttlMs: number | undefined
+    autofocus?: boolean
     oninput?: () => void
   }
   // eslint-disable-next-line prefer-const -- a prop that is bound needs `let`, and all props stand in one declaration
-  let { ttlMs = $bindable(), oninput }: Props = $props()
+  let { ttlMs = $bindable(), autofocus = false, oninput }: Props = $props()
   const i18n = getLanguage()
   const words = $derived(i18n.messages.values)
   const UNITS = ['never', 's', 'min', 'h', 'd'] as const
@@ -32,7 +33,10 @@
 <div class="field" role="group" aria-label={words.expiresAfter} {oninput}>
   <span>{words.expiresAfter}</span>
   <div class="form-row">
-    {#if unit !== 'never'}<input
+    {#if unit !== 'never'}
+      <!-- svelte-ignore a11y_autofocus -->
+      <input
+        {autofocus}
         class="input"
         name="count"
         type="number"
@@ -42,7 +46,8 @@
         aria-label={words.expiresAfter}
         bind:value={count}
       />{/if}
-    <select class="input" name="unit" aria-label={words.unit} bind:value={unit}>
+    <!-- svelte-ignore a11y_autofocus -->
+    <select class="input" name="unit" {autofocus} aria-label={words.unit} bind:value={unit}>
       {#each UNITS as each (each)}<option value={each}>{words.units[each]}</option>{/each}
     </select>
   </div>

@@ -105,7 +105,7 @@ export class OpenKey {
     { formats, version: shownVersion }: OpenedValue,
     isStillShown: () => boolean,
   ): Promise<Extract<Result<unknown>, { ok: false }> | undefined> {
-    const { bridge, language } = this.#values.around
+    const { bridge, language, notices } = this.#values.around
     const as = formats.at(-1) as TypedForm['as']
     const begun = await bridge.call('values.beginEdit', { ...this.address, place, as, isGzip: formats[0] === 'gzip' })
     if (!begun.ok) return begun
@@ -117,7 +117,10 @@ export class OpenKey {
       return { ok: false, code: 'REFUSED', message: language.messages.values.outcomes.changed }
     }
     // What was typed ahead was meant for the text on the screen.
-    if (version !== shownVersion) this.typeAhead?.cancel()
+    if (version !== shownVersion) {
+      this.typeAhead?.cancel()
+      notices.tell(language.messages.values.changedBeforeEdit, '', 'warn')
+    }
     const text = await receiveText(bridge, transfer)
     if (!text.ok) return text
     if (isStillShown()) this.draft = { id: Symbol(), place, version, form, original: text.value, text: text.value }
