@@ -6,7 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 servers=${SLOTSCOPE_SERVERS:-.cache/servers}
 mkdir -p "$servers/bin"
-servers=$(cd "$servers" && pwd)
+servers=$(cd "$servers" && pwd -P)
 [ $# -gt 0 ] || set -- valkey-9 valkey-8 redis-8
 
 sources=/etc/apt/sources.list.d/debian.sources
