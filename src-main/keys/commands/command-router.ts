@@ -7,12 +7,13 @@ import { replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { asciiLower, asciiUpper } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { Message } from '../../shared/message.ts'
-import { splitInlineArguments } from '../../shared/quoting/inline.ts'
+import { splitInlineArguments, unknownEscapeIn } from '../../shared/quoting/inline.ts'
 import { textFromBytes } from '../../shared/text.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { topologyMessages } from '../../topology/messages.ts'
 import { commandsMessages } from '../messages/commands.ts'
+import { valueMessages } from '../messages/value.ts'
 import { bytesOf, type Command, ValueRefusal } from '../values/key-line.ts'
 import type { CommandRoute } from './command-data.ts'
 import { straySyntaxIn } from './stray-syntax.ts'
@@ -52,6 +53,8 @@ export class CommandRouter {
     if (args === undefined) return { args: [], problem: commandsMessages.badQuotes }
     const sign = straySyntaxIn(line)
     if (sign !== undefined) return { args: [], problem: commandsMessages.straySyntax(textFromBytes(sign)) }
+    const escape = unknownEscapeIn(line)
+    if (escape !== undefined) return { args: [], problem: valueMessages.unknownEscape(textFromBytes(escape)) }
     return args.length === 0 ? undefined : this.read(args)
   }
 

@@ -3,8 +3,8 @@ import { gzipSync } from 'node:zlib'
 import { asciiTrim } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { AppError } from '../../shared/error.ts'
-import { splitInlineArguments } from '../../shared/quoting/inline.ts'
-import { bytesFromText } from '../../shared/text.ts'
+import { splitInlineArguments, unknownEscapeIn } from '../../shared/quoting/inline.ts'
+import { bytesFromText, textFromBytes } from '../../shared/text.ts'
 import { valueMessages } from '../messages/value.ts'
 import type { TypedValue } from './format-data.ts'
 import { indented, inOneLine, jsonProblem } from './json-layout.ts'
@@ -12,8 +12,6 @@ import { EDITED } from './limits.ts'
 
 /** What a text field would change, or what is rewritten on the way to the page because it can't be seen. Persian and emoji need the two joiners. */
 const FRAGILE = /(?![\t\n]|\u200c|\u200d)[\p{Cc}\p{Cf}\u2028\u2029\u2065\u{e0000}-\u{e007f}]/u
-/** redis-cli drops the backslash of an escape that it doesn't know, so that `\0` would be stored as a digit. */
-const ESCAPE = /\\(?:x[0-9a-fA-F]{2}|[nrtba"'\\]|([^]))/gu
 const BOM = '\ufeff'
 
 export function fitsTextField(text: string): boolean {
@@ -64,7 +62,7 @@ function bytesFromQuoted(text: string): Bytes {
   const line = asciiTrim(bytesFromText(text))
   const words = line.startsWith('"') && !line.includes('\0') ? splitInlineArguments(line) : undefined
   if (words?.length !== 1) throw new AppError(valueMessages.badExactBytes)
-  for (const [, unknown] of text.matchAll(ESCAPE))
-    if (unknown !== undefined) throw new AppError(valueMessages.unknownEscape(`\\${unknown}`))
+  const escape = unknownEscapeIn(line)
+  if (escape !== undefined) throw new AppError(valueMessages.unknownEscape(textFromBytes(escape)))
   return words[0]!
 }

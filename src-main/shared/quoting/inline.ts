@@ -12,6 +12,8 @@ const ESCAPES: ReadonlyMap<string, string> = new Map([
 const PLAIN = /[^ \n\r\t"']*/y
 /** Matches up to the closing double quote or an escape. */
 const UNESCAPED = /[^"\\]*/y
+/** The group has the character of an unknown escape, in UTF-8. */
+const ESCAPE = /\\(?:x[0-9a-fA-F]{2}|[nrtba"'\\]|([^][\x80-\xbf]{0,3}))/g
 
 /**
  * Splits a line into arguments, like redis-cli and the inline protocol (sdssplitargs). Double quotes allow the escapes \n \r \t \b \a
@@ -27,7 +29,15 @@ export function unquotedParts(text: Bytes): Bytes[] | undefined {
   return splitWords(text, (_, start) => run(PLAIN, text, start))
 }
 
-function splitWords(text: Bytes, take: (argument: Bytes, start: number) => Bytes): Bytes[] | undefined {
+/** The first escape of such a line that would only lose its backslash, so that `\0` is read as a digit. */
+export function unknownEscapeIn(text: Bytes): Bytes | undefined {
+  const quotedParts = splitWords(text, (_, start, end) => text.slice(start + run(PLAIN, text, start).length, end)) ?? []
+  for (const quoted of quotedParts.filter((part) => part.startsWith('"')))
+    for (const [escape, unknown] of quoted.matchAll(ESCAPE)) if (unknown !== undefined) return escape
+  return undefined
+}
+
+function splitWords(text: Bytes, take: (argument: Bytes, start: number, end: number) => Bytes): Bytes[] | undefined {
   const end = text.indexOf('\0')
   const line = end === -1 ? text : text.slice(0, end)
   const args: Bytes[] = []
@@ -37,7 +47,7 @@ function splitWords(text: Bytes, take: (argument: Bytes, start: number) => Bytes
     if (at >= line.length) return args
     const read = readArgument(line, at)
     if (read === undefined) return undefined
-    args.push(take(read.argument, at))
+    args.push(take(read.argument, at, read.end))
     at = read.end
   }
 }
