@@ -117,7 +117,8 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
         '{"state":"cancelled"}',
       ])
       await lookAt('conflict')
-      await click('value-save')
+      expect(await page.getByTestId('value-save').isDisabled()).toBe(true)
+      await click('value-overwrite')
       await draft.waitFor({ state: 'detached' })
       expect([await client.get('order:1'), (await client.ttl('order:1')) > 0]).toEqual([
         '{"id":12345678901234567890,"state":"paid"}',

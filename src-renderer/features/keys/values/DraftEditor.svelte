@@ -161,11 +161,11 @@
     <button
       type="button"
       class="button primary"
-      disabled={!canSave}
+      disabled={!canSave || rival !== undefined}
       data-testid="value-save"
       onclick={() => void save()}
     >
-      {rival ? words.replace : words.save}
+      {words.save}
     </button>
   </div>
   {#if !isViewed}<WritesTo key={open.address.key} />{/if}
@@ -173,11 +173,23 @@
   {#if current === null}<p class="value-note" role="alert" data-testid="value-stranded">{words.stranded}</p>{/if}
   {#key draft.id}<div class="editor mono" data-editor {@attach showEditor}></div>{/key}
   {#if rival}
-    <p class="value-note" role="alert" data-testid="value-conflict">
-      {draft.place.type === 'list' ? words.conflictInList : words.conflict}
-      {#if rival.partCount > 1}<strong>{words.conflictInParts(rival.part + 1, rival.partCount)}</strong>{/if}
-      {#if isRivalCapped}{words.tooLongToEdit}{/if}
-    </p>
+    <div class="value-note flex-row">
+      <p class="flex-fill" role="alert" data-testid="value-conflict">
+        {draft.place.type === 'list' ? words.conflictInList : words.conflict}
+        {#if rival.partCount > 1}<strong>{words.conflictInParts(rival.part + 1, rival.partCount)}</strong>{/if}
+        {#if isRivalCapped}{words.tooLongToEdit}{/if}
+      </p>
+      <!-- In the place of Save, an impatient second click would press it. -->
+      <button
+        type="button"
+        class="button"
+        disabled={!canSave}
+        data-testid="value-overwrite"
+        onclick={() => void save()}
+      >
+        {words.replace}
+      </button>
+    </div>
     {#key rival.part}<LongText text={rival.text} label={words.now} />{/key}
     {#if rival.partCount > 1}{@render pager?.(rival)}{/if}
   {:else if !isViewed && (draft.form.as === 'exact' || draft.form.oneLine)}

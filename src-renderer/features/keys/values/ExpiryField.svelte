@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { TIME_UNITS_MS } from './member-form.ts'
+  import { selectText } from '../../../ui/select-text.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
 
   interface Props {
@@ -45,6 +46,7 @@
         required
         aria-label={words.expiresAfter}
         bind:value={count}
+        {@attach autofocus && firstMs !== undefined && selectText}
       />{/if}
     <!-- svelte-ignore a11y_autofocus -->
     <select class="input" name="unit" {autofocus} aria-label={words.unit} bind:value={unit}>

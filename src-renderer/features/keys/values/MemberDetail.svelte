@@ -2,6 +2,7 @@
   import type { OpenedValue, Place } from '../../../../src-main/contract/values.ts'
   import Icon from '../../../ui/Icon.svelte'
   import { formatTimeLeft, labelOf, type MemberPlace, timeOfEntry } from './member-form.ts'
+  import { selectText } from '../../../ui/select-text.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import type { OpenKey } from './open-key.svelte.ts'
   import EditDialog from './EditDialog.svelte'
@@ -135,6 +136,7 @@
         bind:value={score}
         required
         autofocus
+        {@attach selectText}
         autocomplete="off"
       />
     </label>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
+  import { selectText } from '../../../ui/select-text.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { getKeys } from '../keys.svelte.ts'
   import EditDialog from './EditDialog.svelte'
@@ -45,7 +46,7 @@
       bind:value={name}
       required
       autofocus
-      {@attach (field) => void (kind === 'rename' && field.select())}
+      {@attach kind === 'rename' && selectText}
       autocomplete="off"
       spellcheck="false"
     />

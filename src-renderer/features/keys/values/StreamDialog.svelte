@@ -14,6 +14,7 @@
   import { onMount, untrack } from 'svelte'
   import type { KeyHead, StreamEdit, StreamGroups } from '../../../../src-main/contract/values.ts'
   import { formatCount } from '../../../../src-main/shared/format.ts'
+  import { selectText } from '../../../ui/select-text.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import Failure from '../../../ui/Failure.svelte'
   import TypedName from '../../../ui/TypedName.svelte'
@@ -104,6 +105,7 @@
         bind:value={name}
         required
         autofocus
+        {@attach selectText}
         autocomplete="off"
         spellcheck="false"
       />
@@ -121,6 +123,7 @@
         pattern="\$|{ID}"
         required
         autofocus={action.kind === 'moveGroup'}
+        {@attach action.kind === 'moveGroup' && selectText}
         autocomplete="off"
       />
     </label>
@@ -138,6 +141,7 @@
         pattern={by === 'MINID' ? ID : String.raw`\d{1,18}`}
         required
         autofocus
+        {@attach selectText}
         autocomplete="off"
       />
     </div>
