@@ -43,11 +43,16 @@
     return app.connections.list.some((each) => each.connectionId === connectionId && each.environment === 'production')
   }
 
-  function close({ tabId, connectionId }: TerminalTab) {
-    const wasActive = tabId === terminals.activeId
-    terminals.close(tabId)
-    if (wasActive) terminals.showFor(connectionId)
-    if (active?.connectionId === connectionId) terminals.focus()
+  /** The terminal that is shown then gets the focus only if it writes to the same keys. */
+  function close(tab: TerminalTab) {
+    const [wasActive, keyspace] = [tab.tabId === terminals.activeId, keyspaceOf(tab)]
+    terminals.close(tab.tabId)
+    if (wasActive) terminals.showFor(tab.connectionId)
+    if (active !== undefined && keyspaceOf(active) === keyspace) terminals.focus()
+  }
+
+  function keyspaceOf({ connectionId, follows, terminalId, db }: TerminalTab): string {
+    return JSON.stringify([connectionId, follows, insights.stateOf(terminalId)?.db ?? db])
   }
 
   /** Without the focus the hint beside the tabs goes, and the button moves away under the pointer. */

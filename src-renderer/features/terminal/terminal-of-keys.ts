@@ -17,7 +17,9 @@ export function showTerminalOfKeys(
   connection: ConnectionInfo,
 ): void {
   const { connectionId } = connection
-  const chosen = connections.chosenFor(connectionId)
+  // After a reload Keys begins in the connection's database, and the terminals where they were.
+  const restored = terminals.tabs.find((tab) => tab.connectionId === connectionId && tab.before !== undefined)
+  const chosen = connections.chosenFor(connectionId) ?? restored?.before
   if (chosen === undefined || followedChoices.has(chosen)) return
   followedChoices.add(chosen)
   const { db, group } = connections.addressOf(connectionId).keyspace

@@ -45,7 +45,6 @@ export interface KeptTab
 /** The terminal tabs, and the connections between their sessions and screens. */
 export class Terminals {
   tabs = $state.raw<readonly TerminalTab[]>([])
-  activeId = $state<number | undefined>(undefined)
   /** Goes up with every request to move the keyboard focus to the terminal. */
   focusRequests = $state(0)
   /** Those that are loaded, by their tab. */
@@ -54,11 +53,21 @@ export class Terminals {
   readonly #wires = new SessionWires()
   readonly #typists = new Typists((terminalId, data) => this.#type(terminalId, data))
   #nextTabId = 1
+  /** The tabs that have been shown, the current one first. */
+  #recentIds = $state.raw<readonly number[]>([])
 
   constructor(bridge: Bridge) {
     this.#bridge = bridge
     bridge.on('terminal.output', ({ terminalId, data }) => this.#wires.output(terminalId, data))
     bridge.on('terminal.closed', ({ terminalId, reason }) => this.#ended(terminalId, reason))
+  }
+
+  get activeId(): number | undefined {
+    return this.#recentIds[0] ?? this.tabs.at(-1)?.tabId
+  }
+
+  set activeId(tabId: number) {
+    this.#recentIds = [tabId, ...this.#recentIds.filter((each) => each !== tabId)]
   }
 
   /** Opens a tab. Its session starts once the screen knows its size. */
@@ -95,7 +104,6 @@ export class Terminals {
       this.tabs = [...this.tabs, tab]
       if (isActive) this.activeId = tab.tabId
     }
-    this.activeId ??= this.tabs.at(-1)?.tabId
   }
 
   activate(tabId: number): void {
@@ -111,12 +119,11 @@ export class Terminals {
     return this.tabs.some((tab) => tab.connectionId === connectionId)
   }
 
-  /** Shows a terminal of this connection. If the current tab already is one, it stays. */
+  /** Shows the terminal of this connection that was shown last: the others may be in another database or group. */
   showFor(connectionId: string): void {
-    const active = this.tabs.find((tab) => tab.tabId === this.activeId)
-    if (active?.connectionId === connectionId) return
-    const tab = this.tabs.findLast((each) => each.connectionId === connectionId)
-    if (tab !== undefined) this.activeId = tab.tabId
+    const ids = this.tabs.filter((tab) => tab.connectionId === connectionId).map(({ tabId }) => tabId)
+    const tabId = this.#recentIds.find((each) => ids.includes(each)) ?? ids.at(-1)
+    if (tabId !== undefined) this.activeId = tabId
   }
 
   /** Starts the session of a tab. */
@@ -185,9 +192,8 @@ export class Terminals {
       this.#typists.forget(terminalId)
       void this.#bridge.call('terminal.close', { terminalId })
     }
-    const index = this.tabs.findIndex((tab) => tab.tabId === tabId)
     this.tabs = this.tabs.filter((tab) => tab.tabId !== tabId)
-    if (this.activeId === tabId) this.activeId = (this.tabs[index] ?? this.tabs.at(-1))?.tabId
+    this.#recentIds = this.#recentIds.filter((each) => each !== tabId)
   }
 
   #ended(terminalId: string, reason: Message): void {

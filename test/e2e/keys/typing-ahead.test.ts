@@ -249,6 +249,32 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await page.getByTestId('keys-database').selectOption('0')
   })
 
+  it('has the terminal of the database in Keys again after a visit to another connection, and after a reload', async () => {
+    const choose = async (db: string) => {
+      await page.getByTestId('keys-database').focus()
+      await page.getByTestId('keys-database').selectOption(db)
+      await press('Control+Backquote')
+    }
+    await choose('5')
+    await choose('0')
+    await save('aside', server.port)
+    await page.getByRole('button', { name: /^aside/ }).click()
+    await page.getByTestId('rail-connection').filter({ hasText: 'aside' }).waitFor(WAIT)
+    await page.getByTestId('rail-connection').filter({ hasNotText: 'aside' }).click()
+    await page.getByTestId('keys-database').focus()
+    await press('Control+Backquote')
+    await page.keyboard.type('set returned 1\n')
+    await has('returned', '1')
+    await disconnect('aside')
+
+    await choose('5')
+    await page.reload()
+    await page.getByTestId('keys-database').focus()
+    await press('Control+Backquote')
+    await page.keyboard.type('set reloaded 1\n')
+    await has('reloaded', '1')
+  })
+
   it('stays in Run commands with a Tab that comes before the list, and leaves it after Escape', async () => {
     const isInEditor = () => page.evaluate(() => document.activeElement.matches('[data-editor]'))
     await click('keys-page-commands')
