@@ -3,12 +3,11 @@ import { slotOfKeys } from '../../client/redirect.ts'
 import { asciiLower, asciiTrim } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { Message } from '../../shared/message.ts'
-import { splitInlineArguments } from '../../shared/quoting/inline.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { commandsMessages } from '../messages/commands.ts'
 import type { Command } from '../values/key-line.ts'
 import type { LineProblem } from './command-data.ts'
-import type { CommandRouter, ReadCommand } from './command-router.ts'
+import { type CommandRouter, type ReadCommand, readWords } from './command-router.ts'
 import { readableCommand } from './readable.ts'
 
 const MAX_PROBLEMS = 100
@@ -132,8 +131,9 @@ export interface ScriptWords {
 
 /** @throws ValueRefusal, ConnectFailure */
 export async function readScript(router: CommandRouter, script: Bytes, words: ScriptWords): Promise<ReadCommand> {
-  if (`${words.keys}${words.args}`.includes('\0')) return { args: [], problem: commandsMessages.zeroByte }
-  const [keys, args] = [splitInlineArguments(words.keys), splitInlineArguments(words.args)]
-  if (keys === undefined || args === undefined) return { args: [], problem: commandsMessages.badQuotes }
-  return router.read([router.cluster.isReadOnly ? 'EVAL_RO' : 'EVAL', script, String(keys.length), ...keys, ...args])
+  const [keys, args] = [readWords(words.keys), readWords(words.args)]
+  const problem = keys.problem ?? args.problem
+  if (problem !== undefined) return { args: [], problem }
+  const name = router.cluster.isReadOnly ? 'EVAL_RO' : 'EVAL'
+  return router.read([name, script, String(keys.args.length), ...keys.args, ...args.args])
 }

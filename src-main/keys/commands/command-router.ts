@@ -47,14 +47,11 @@ export class CommandRouter {
   /** @returns undefined for an empty line or a comment @throws ValueRefusal, ConnectFailure */
   async readLine(line: Bytes): Promise<ReadCommand | undefined> {
     if (COMMENT.test(line)) return undefined
-    if (line.includes('\0')) return { args: [], problem: commandsMessages.zeroByte }
     if (/^\*\d+\r?$/.test(line)) return { args: [], problem: commandsMessages.protocolFile }
-    const args = splitInlineArguments(line)
-    if (args === undefined) return { args: [], problem: commandsMessages.badQuotes }
+    const { args, problem } = readWords(line)
+    if (problem !== undefined) return { args, problem }
     const sign = straySyntaxIn(line)
     if (sign !== undefined) return { args: [], problem: commandsMessages.straySyntax(textFromBytes(sign)) }
-    const escape = unknownEscapeIn(line)
-    if (escape !== undefined) return { args: [], problem: valueMessages.unknownEscape(textFromBytes(escape)) }
     return args.length === 0 ? undefined : this.read(args)
   }
 
@@ -100,6 +97,15 @@ export class CommandRouter {
     if (!this.isCluster || this.#table.size === 0) return []
     return (replyItems(await askAnyPrimary(this.cluster, ['COMMAND', 'GETKEYS', ...args])) ?? []).map(bytesOf)
   }
+}
+
+/** As redis-cli splits them, unless that would lose some of what was typed. */
+export function readWords(line: Bytes): ReadCommand {
+  if (line.includes('\0')) return { args: [], problem: commandsMessages.zeroByte }
+  const args = splitInlineArguments(line)
+  if (args === undefined) return { args: [], problem: commandsMessages.badQuotes }
+  const escape = line.includes('\\') ? unknownEscapeIn(line) : undefined
+  return escape === undefined ? { args } : { args: [], problem: valueMessages.unknownEscape(textFromBytes(escape)) }
 }
 
 /** Empty for a user who may not run COMMAND. @throws ValueRefusal, ConnectFailure */

@@ -270,6 +270,8 @@ for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2',
         const { results } = await run("redis.call('SET', KEYS[2], ARGV[1])\nreturn #KEYS", { script })
         expect([results[0].reply, await client.get('{u} 2')]).toEqual(['(integer) 2', 'a b'])
         expect((await check('return 1', { script: { keys: 'a b', args: '' } })).problemCount).toBe(1)
+        expect((await check('return 1', { script: { keys: 'a', args: '"\\u4e2d"' } })).problemCount).toBe(1)
+        expect((await check('SET a "\\u4e2d"')).problemCount).toBe(1)
       })
 
       it('writes nothing on a read-only connection, also if it becomes one after the check', async () => {
