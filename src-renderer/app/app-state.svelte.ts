@@ -275,7 +275,9 @@ export class App {
     const { selected } = this.connections
     if (selected !== undefined && isNew) this.#addTerminal(selected)
     else if (selected !== undefined) {
-      if (!this.layout.dockShown) this.terminals.showFor(selected.connectionId)
+      // A terminal of another connection stays only while the user sees it.
+      if (!this.layout.dockShown || this.layout.dockTab !== 'terminal') this.terminals.showFor(selected.connectionId)
+      if (this.terminals.activeId === undefined) this.#addTerminal(selected)
       if (this.layout.view === 'keys') showTerminalOfKeys(this, selected)
     }
     this.layout.showDock('terminal')
@@ -472,7 +474,6 @@ export class App {
         this.terminals.close(tab.tabId)
     }
     // The next tab may be of another connection than the one that is shown now.
-    const { selectedId } = this.connections
-    if (this.terminals.activeId !== activeId && selectedId !== undefined) this.terminals.showFor(selectedId)
+    if (this.terminals.activeId !== activeId) this.terminals.showFor(this.connections.selectedId)
   }
 }

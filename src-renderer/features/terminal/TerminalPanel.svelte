@@ -47,12 +47,16 @@
   function close(tab: TerminalTab) {
     const [wasActive, keyspace] = [tab.tabId === terminals.activeId, keyspaceOf(tab)]
     terminals.close(tab.tabId)
-    if (wasActive) terminals.showFor(tab.connectionId)
+    if (wasActive) terminals.showFor(connection?.connectionId)
     if (active !== undefined && keyspaceOf(active) === keyspace) terminals.focus()
   }
 
-  function keyspaceOf({ connectionId, follows, terminalId, db }: TerminalTab): string {
-    return JSON.stringify([connectionId, follows, insights.stateOf(terminalId)?.db ?? db])
+  function keyspaceOf(tab: TerminalTab): string {
+    return JSON.stringify([tab.connectionId, tab.follows, dbOf(tab)])
+  }
+
+  function dbOf({ terminalId, db = 0 }: TerminalTab): number {
+    return insights.stateOf(terminalId)?.db ?? db
   }
 
   /** Without the focus the hint beside the tabs goes, and the button moves away under the pointer. */
@@ -80,17 +84,17 @@
   }
 </script>
 
+{#snippet none()}
+  <EmptyState icon="terminal" title={text.none} hint={connection === undefined ? text.needsConnection : text.noneHint}>
+    {#if connection !== undefined}
+      <button type="button" class="button" onclick={() => app.openTerminal(connection)}>{text.open}</button>
+    {/if}
+  </EmptyState>
+{/snippet}
+
 <div class="panel">
   {#if terminals.tabs.length === 0}
-    <EmptyState
-      icon="terminal"
-      title={text.none}
-      hint={connection === undefined ? text.needsConnection : text.noneHint}
-    >
-      {#if connection !== undefined}
-        <button type="button" class="button" onclick={() => app.openTerminal(connection)}>{text.open}</button>
-      {/if}
-    </EmptyState>
+    {@render none()}
   {:else}
     <div class="bar">
       <!-- svelte-ignore a11y_no_static_element_interactions -->
@@ -109,6 +113,7 @@
               >
                 {#if badge}<ShardBadge {...badge} />{/if}
                 <span class="truncate">{labelOf(tab)}</span>
+                {#if dbOf(tab) > 0}<span>[{dbOf(tab)}]</span>{/if}
                 {#if isProduction(tab)}
                   <b class="production" data-testid="terminal-production">
                     {app.messages.rail.environments.production}
@@ -132,6 +137,7 @@
     </div>
     <div class={['beside', { answered: answers !== undefined }]}>
       <div class="panes">
+        {#if active === undefined}{@render none()}{/if}
         {#each terminals.tabs as tab (tab.tabId)}
           <!-- Loaded with the first terminal: xterm is a quarter of all scripts, and the page is there sooner without it. -->
           {#await loadPane() then { default: TerminalPane }}

@@ -9,9 +9,10 @@ interface Parts {
   readonly terminalInsights: TerminalInsights
 }
 
-const followedChoices = new WeakSet<object>()
+/** The tab that was shown for a choice. */
+const followedChoices = new WeakMap<object, number | undefined>()
 
-/** The terminal below the keys follows each choice of their database and group, once: a later SELECT there is the user's choice too. */
+/** The terminal below the keys follows each choice of their database and group once, or again if it was closed: a later SELECT there is the user's choice too. */
 export function showTerminalOfKeys(
   { connections, terminals, terminalInsights }: Parts,
   connection: ConnectionInfo,
@@ -20,8 +21,7 @@ export function showTerminalOfKeys(
   // After a reload Keys begins in the connection's database, and the terminals where they were.
   const restored = terminals.tabs.find((tab) => tab.connectionId === connectionId && tab.before !== undefined)
   const chosen = connections.chosenFor(connectionId) ?? restored?.before
-  if (chosen === undefined || followedChoices.has(chosen)) return
-  followedChoices.add(chosen)
+  if (chosen === undefined || terminals.tabs.some(({ tabId }) => tabId === followedChoices.get(chosen))) return
   const { db, group } = connections.addressOf(connectionId).keyspace
   const fitting = terminals.tabs.filter(
     (tab) =>
@@ -31,4 +31,5 @@ export function showTerminalOfKeys(
   )
   if (fitting.length === 0) terminals.open(connection, undefined, group, db)
   else if (fitting.every(({ tabId }) => tabId !== terminals.activeId)) terminals.activeId = fitting.at(-1)!.tabId
+  followedChoices.set(chosen, terminals.activeId)
 }

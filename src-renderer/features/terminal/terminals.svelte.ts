@@ -53,8 +53,8 @@ export class Terminals {
   readonly #wires = new SessionWires()
   readonly #typists = new Typists((terminalId, data) => this.#type(terminalId, data))
   #nextTabId = 1
-  /** The tabs that have been shown, the current one first. */
-  #recentIds = $state.raw<readonly number[]>([])
+  /** The tabs that have been shown, the current one first. Undefined stands for a connection that has none. */
+  #recentIds = $state.raw<readonly (number | undefined)[]>([])
 
   constructor(bridge: Bridge) {
     this.#bridge = bridge
@@ -63,10 +63,10 @@ export class Terminals {
   }
 
   get activeId(): number | undefined {
-    return this.#recentIds[0] ?? this.tabs.at(-1)?.tabId
+    return this.#recentIds[0]
   }
 
-  set activeId(tabId: number) {
+  set activeId(tabId: number | undefined) {
     this.#recentIds = [tabId, ...this.#recentIds.filter((each) => each !== tabId)]
   }
 
@@ -119,11 +119,13 @@ export class Terminals {
     return this.tabs.some((tab) => tab.connectionId === connectionId)
   }
 
-  /** Shows the terminal of this connection that was shown last: the others may be in another database or group. */
-  showFor(connectionId: string): void {
+  /**
+   * Shows the terminal of this connection that was shown last, since the others may be in another database or group. If it has none,
+   * none is shown: the user would take that of another connection for its own.
+   */
+  showFor(connectionId: string | undefined): void {
     const ids = this.tabs.filter((tab) => tab.connectionId === connectionId).map(({ tabId }) => tabId)
-    const tabId = this.#recentIds.find((each) => ids.includes(each)) ?? ids.at(-1)
-    if (tabId !== undefined) this.activeId = tabId
+    this.activeId = this.#recentIds.find((each) => each !== undefined && ids.includes(each)) ?? ids.at(-1)
   }
 
   /** Starts the session of a tab. */

@@ -268,6 +268,11 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await disconnect('aside')
 
     await choose('5')
+    await page.locator('.tab-item.active .close').click()
+    await press('Control+Backquote')
+    await page.keyboard.type('set fifth 1\n')
+    await until('the key is in database 5', async () => (await server.text('info', 'keyspace')).includes('db5:keys=1'))
+    expect(await page.locator('[data-terminal-tab=active]').innerText()).toContain('[5]')
     await page.reload()
     await page.getByTestId('keys-database').focus()
     await press('Control+Backquote')
@@ -376,5 +381,16 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await page.getByTestId('terminal-production').waitFor(WAIT)
     expect(await page.locator('button:has([data-testid=terminal-production])').innerText()).toMatch(/shop\sProduction/)
     await picturesOf(page, 'terminal-production')
+  })
+
+  it('gets a new terminal after closing the last of a connection, and not that of production', async () => {
+    const others = page.locator('.tab-item').filter({ hasNotText: 'shop' })
+    while ((await others.count()) > 0) await others.first().locator('.close').click()
+    expect(await page.locator('[data-terminal-tab=active]').count()).toBe(0)
+    await picturesOf(page, 'terminal-none')
+    await press('Control+Backquote')
+    await page.keyboard.type('set anew 1\n')
+    await has('anew', '1')
+    expect(await page.locator('[data-terminal-tab=active]').innerText()).not.toContain('shop')
   })
 })
