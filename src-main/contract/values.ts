@@ -24,6 +24,7 @@ const name = v.pipe(v.string(), v.maxLength(4 * 65536 + 2))
 const short = v.pipe(v.string(), v.maxLength(400))
 const entryId = v.pipe(v.string(), v.regex(/^\d{1,20}-\d{1,20}$/))
 const position = v.pipe(v.string(), v.regex(/^\d{1,20}(-\d{1,20})?$/))
+const lastReadId = v.union([v.literal('$'), position])
 const cursor = v.optional(position)
 const ofKey = { connectionId: id, keyspace, key }
 
@@ -79,7 +80,8 @@ const edit = v.variant('kind', [
   v.object({ kind: v.literal('score'), name, seenScore: short, score: short }),
   v.object({ kind: v.literal('expire'), field: v.optional(name), ttlMs }),
   v.object({ kind: v.literal('acknowledge'), group: name, id: entryId }),
-  v.object({ kind: v.picklist(['createGroup', 'moveGroup']), group: name, id: v.union([v.literal('$'), position]) }),
+  v.object({ kind: v.literal('createGroup'), group: name, id: lastReadId }),
+  v.object({ kind: v.literal('moveGroup'), group: name, id: lastReadId, seenId: entryId }),
   v.object({ kind: v.literal('destroyGroup'), group: name, seenPendingCount: count }),
   v.object({ kind: v.literal('removeConsumer'), group: name, consumer: name }),
   v.object({ kind: v.literal('claim'), group: name, id: entryId, seenIdleMs: count, consumer: name }),

@@ -123,7 +123,7 @@ function idAfter(id: string): string {
   return sequence === LAST_SEQUENCE ? `${ms + 1n}-0` : `${ms}-${sequence + 1n}`
 }
 
-function isAfter(id: string, other: string): boolean {
+export function isAfter(id: string, other: string): boolean {
   const [[ms, sequence], [otherMs, otherSequence]] = [partsOf(id), partsOf(other)]
   return ms === otherMs ? sequence > otherSequence : ms > otherMs
 }

@@ -1,10 +1,12 @@
 import { replyItems, type RespValue } from '../../resp/reply-value.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
+import { isAfter } from '../bulk/read-stream.ts'
 import { valueMessages } from '../messages/value.ts'
 import { doneIfCounted, hasType, replyIs, writeChecked, writeOnce } from './checked-write.ts'
 import { listOf, readClipped } from './clipped-read.ts'
 import { accepted, type KeyLine, lacksScripts, numberOf, ValueRefusal } from './key-line.ts'
+import { readGroups } from './stream-groups.ts'
 import type { EditOutcome, StreamEdit } from './value-data.ts'
 
 /** ARGV: the number of entries to keep, and the most to delete. Gives 0 if the stream is gone. */
@@ -24,7 +26,7 @@ export function applyStreamEdit(line: KeyLine, edit: StreamEdit): Promise<EditOu
     case 'createGroup':
       return writeOnce(line, [['XGROUP', 'CREATE', key, group, edit.id]], outcomeOfGroup)
     case 'moveGroup':
-      return writeOnce(line, [['XGROUP', 'SETID', key, group, edit.id]], outcomeOfGroup)
+      return moveGroup(line, edit)
     case 'destroyGroup':
       return destroyGroup(line, group, edit.seenPendingCount)
     case 'removeConsumer': {
@@ -85,6 +87,18 @@ async function trimCounted(line: KeyLine, keptCount: string, mostCount: number):
     checks: [isStream, replyIs(['XLEN', key], String(length), 'changed')],
     writes: [['XTRIM', key, 'MAXLEN', String(Math.max(Number(keptCount), length - mostCount))]],
   })
+}
+
+/** Consumers move the ID all the time. That matters only if a step forward has become one back, or the other way round. */
+async function moveGroup(
+  line: KeyLine,
+  { group, id, seenId }: Extract<StreamEdit, { kind: 'moveGroup' }>,
+): Promise<EditOutcome> {
+  const current = (await readGroups(line)).groups.find(({ name }) => name === group)
+  if (current === undefined) return 'gone'
+  const wanted = id.includes('-') ? id : `${id}-0`
+  if (id !== '$' && isAfter(seenId, wanted) !== isAfter(current.lastDeliveredId, wanted)) return 'changed'
+  return writeOnce(line, [['XGROUP', 'SETID', line.key, bytesFromExact(group), id]], outcomeOfGroup)
 }
 
 async function destroyGroup(line: KeyLine, group: Bytes, seenPendingCount: number): Promise<EditOutcome> {

@@ -128,7 +128,8 @@ export type NewMember =
 /** An id may be `$`, the stream's last one. */
 export type StreamEdit =
   | { readonly kind: 'acknowledge'; readonly group: string; readonly id: string }
-  | { readonly kind: 'createGroup' | 'moveGroup'; readonly group: string; readonly id: string }
+  | { readonly kind: 'createGroup'; readonly group: string; readonly id: string }
+  | { readonly kind: 'moveGroup'; readonly group: string; readonly id: string; readonly seenId: string }
   /** Only while it has no more pending entries than were seen. */
   | { readonly kind: 'destroyGroup'; readonly group: string; readonly seenPendingCount: number }
   /** Only one without pending entries, which would be dropped with it. */

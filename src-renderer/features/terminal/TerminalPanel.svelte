@@ -213,6 +213,7 @@
 
   button {
     color: inherit;
+    outline-offset: -2px;
   }
 
   .name {

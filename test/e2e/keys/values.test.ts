@@ -282,6 +282,7 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       await row(5).click()
       await page.keyboard.press('F2')
       await inDialog('name').fill('picked')
+      await lookAt('rename')
       await submit()
       await row(5).waitFor({ state: 'detached' })
       await row(7).click({ button: 'right' })

@@ -215,7 +215,8 @@ for (const kind of ['redis-6.2', 'valkey-9'] as const)
           await pending(),
         ]).toEqual(['changed', 'done', 'changed', 'gone', 'done', ['1-0 two', '2-0 one']])
         expect(await edit({ kind: 'destroyGroup', seenPendingCount: 1 })).toBe('changed')
-        await edit({ kind: 'moveGroup', id: '4' })
+        expect(await edit({ kind: 'moveGroup', id: '1', seenId: '0-0' })).toBe('changed')
+        await edit({ kind: 'moveGroup', id: '4', seenId: '0-0' })
         expect((await ask('values.groups', 's')).groups).toMatchObject([{ lastDeliveredId: '4-0', consumerCount: 2 }])
         await expect(edit({ kind: 'trim', by: 'MINID', threshold: '30' })).rejects.toThrow('all would be deleted')
         await edit({ kind: 'trim', by: 'MINID', threshold: '3' })
@@ -225,7 +226,7 @@ for (const kind of ['redis-6.2', 'valkey-9'] as const)
         await edit({ kind: 'trim', by: 'MAXLEN', threshold: '1', seenLength: 2 })
         expect([
           await edit({ kind: 'destroyGroup', seenPendingCount: 2 }),
-          await edit({ kind: 'moveGroup', id: '0' }),
+          await edit({ kind: 'moveGroup', id: '0', seenId: '4-0' }),
         ]).toEqual(['done', 'gone'])
         expect(await node.call('xrange', 's', '-', '+')).toEqual([['5-0', ['f', '5']]])
       },

@@ -4,7 +4,7 @@
     | { readonly kind: 'trim' }
     | { readonly kind: 'createGroup' }
     | { readonly kind: 'acknowledge'; readonly group: string; readonly id: string }
-    | { readonly kind: 'moveGroup'; readonly group: string; readonly seenId: string }
+    | { readonly kind: 'moveGroup'; readonly group: string }
     | { readonly kind: 'destroyGroup'; readonly group: string }
     | { readonly kind: 'removeConsumer'; readonly group: string; readonly consumer: string }
     | { readonly kind: 'claim'; readonly group: string; readonly id: string; readonly seenIdleMs: number }
@@ -42,10 +42,14 @@
   // What would be lost is counted anew, since the stream may have been opened long ago.
   const [head, groups] = [new Latest<KeyHead>(), new Latest<StreamGroups>()]
   const length = $derived(head.value?.length)
-  const pendingCount = $derived(
-    groups.value?.groups.find((each) => 'group' in action && each.name === action.group)?.pendingCount,
+  const group = $derived(groups.value?.groups.find((each) => 'group' in action && each.name === action.group))
+  const pendingCount = $derived(group?.pendingCount)
+  /** The last read ID when the dialog opened, or was last confirmed. */
+  let seenId = $state<string>()
+  $effect(() => void (seenId ??= group?.lastDeliveredId))
+  const counted = $derived(
+    action.kind === 'trim' ? head : ['destroyGroup', 'moveGroup'].includes(action.kind) ? groups : undefined,
   )
-  const counted = $derived(action.kind === 'trim' ? head : action.kind === 'destroyGroup' ? groups : undefined)
   const isCounted = $derived(counted === undefined || (counted.value !== undefined && counted.failure === undefined))
   const trimNote = $derived.by(() => {
     if (by === 'MINID') return timeOfEntry(threshold)
@@ -70,7 +74,7 @@
     if (action.kind === 'destroyGroup') return { ...action, seenPendingCount: pendingCount ?? 0 }
     if (action.kind === 'createGroup') return { ...action, group: name, id }
     if (action.kind === 'claim') return { ...action, consumer: name }
-    return action.kind === 'moveGroup' ? { kind: 'moveGroup', group: action.group, id } : (action as StreamEdit)
+    return action.kind === 'moveGroup' ? { ...action, id, seenId: seenId ?? '0-0' } : (action as StreamEdit)
   }
 </script>
 
@@ -81,7 +85,7 @@
   action={label}
   {isGrave}
   isReady={isCounted && (isNamed || !isGrave)}
-  run={() => open.edit(editOf())}
+  run={() => open.edit(editOf()).finally(() => (seenId = undefined))}
   {onclose}
 >
   <p class="mono wrap-anywhere">
@@ -91,7 +95,9 @@
         {action.consumer}
       </bdi>{:else if action.kind === 'claim' || action.kind === 'acknowledge'}› {action.id}{/if}
   </p>
-  {#if action.kind === 'moveGroup'}<p>{words.lastDelivered}{i18n.messages.app.colon}{action.seenId}</p>{/if}
+  {#if action.kind === 'moveGroup'}<p>
+      {words.lastDelivered}{i18n.messages.app.colon}{group?.lastDeliveredId ?? '…'}
+    </p>{/if}
   {#if action.kind === 'destroyGroup'}<p>
       {words.pendingEntries}{i18n.messages.app.colon}{pendingCount === undefined ? '…' : formatCount(pendingCount)}
     </p>{/if}

@@ -67,7 +67,7 @@
                 subject={name}
                 {isReadOnly}
                 testId="group-move"
-                onuse={() => onask({ kind: 'moveGroup', group: name, seenId: lastDeliveredId })}
+                onuse={() => onask({ kind: 'moveGroup', group: name })}
               /><RowTool
                 icon="trash"
                 label={words.delete}
