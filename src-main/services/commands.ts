@@ -92,6 +92,9 @@ class Plans {
     const check =
       plan.writeCount === 0 ? undefined : await this.#prepareWrites(planned.connectionId, plan.router.cluster)
     if (this.#ofPage.get(sessionId) !== planned) throw new Refusal('NOT_FOUND', commandsMessages.planGone)
+    const { cluster, home } = plan.router
+    if (home !== undefined && !cluster.primaries.some((each) => sameAddress(each, home)))
+      throw new Refusal('REFUSED', commandsMessages.primaryReplaced(formatAddress(home)))
     const run = (planned.run = new CommandRun(plan, goesOn, check))
     const unlisten = this.#context.connections.get(planned.connectionId).onClosed(() => run.stop())
     await Promise.race([run.run().then(unlisten), delay(FIRST_ANSWER_MS)])

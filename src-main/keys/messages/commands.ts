@@ -21,6 +21,8 @@ export const commandsMessages = defineMessages('commands', {
   tooLarge: (megabytes: number) =>
     `The editor takes up to ${megabytes} MB. Send a larger file, without comments, with: slotscope cli -c -n DATABASE < FILE`,
   noSuchPrimary: (node: string) => `${node} is no primary any more. Choose another one for commands without keys.`,
+  primaryReplaced: (node: string) =>
+    `${node} was replaced as the primary since the check, so nothing was sent. Run the commands again.`,
   partlySent: (first: number, last: number) =>
     `Of lines ${first} to ${last}, only those for the nodes that could be reached were sent, and no later line was.`,
   planGone: 'These commands were run or replaced already. Run them again.',

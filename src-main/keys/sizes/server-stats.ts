@@ -78,6 +78,7 @@ export async function readHotKeys(cluster: ClusterConnections): Promise<TrackedK
     state: numbers('tracking-active').includes(1) ? 'running' : 'ended',
     canStart: numbers('tracking-active').filter((flag) => flag === 1).length < answers.length,
     startedAtMs: results.length === 0 ? undefined : least(numbers('collection-start-time-unix-ms')),
+    isSampled: numbers('sample-ratio').some((ratio) => ratio > 1),
     keys: keys
       .sort((one, other) => (other.cpuUs ?? 0) - (one.cpuUs ?? 0) || (other.netBytes ?? 0) - (one.netBytes ?? 0))
       .slice(0, 4 * TRACKED_COUNT),

@@ -130,6 +130,8 @@ export interface TrackedKeys {
   readonly canStart: boolean
   /** By the servers' clocks; undefined if none has counted yet. */
   readonly startedAtMs: number | undefined
+  /** Somebody has told a primary to count only a sample of its commands. */
+  readonly isSampled: boolean
   readonly keys: readonly TrackedKey[]
   readonly gaps: readonly NodeGap[]
 }

@@ -1,7 +1,6 @@
 import { keySlot } from '../../shared/key-slot.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import { exactText } from '../../shared/quoting/exact-text.ts'
-import { WRITE_TOLERANCE_MS } from '../bulk/key-writer.ts'
 import { accepted, bytesOf, fieldOf, type KeyLine, numberOf } from './key-line.ts'
 import type { KeyHead } from './value-data.ts'
 
@@ -22,14 +21,6 @@ const NEWER_LENGTH_COMMANDS: ReadonlyMap<string, string> = new Map([
 
 export function lengthCommandOf(type: string): string | undefined {
   return LENGTH_COMMANDS.get(type) ?? NEWER_LENGTH_COMMANDS.get(type)
-}
-
-/** Whether a copy expires later than its original. A TTL counts from when the node runs the write, which may have waited there. */
-export function outlives(
-  { ttlMs: copyTtlMs = -1 }: KeyHead,
-  { ttlMs, askedAtMs }: { readonly ttlMs: number; readonly askedAtMs: number },
-): boolean {
-  return ttlMs !== -1 && performance.now() + copyTtlMs > askedAtMs + ttlMs + WRITE_TOLERANCE_MS
 }
 
 /** @throws ValueRefusal */

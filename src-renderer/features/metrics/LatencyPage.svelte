@@ -64,7 +64,7 @@
           {nodes}
           allCount={nodeCount}
           isWarning
-          remedy={settingLine(nodeCount, 'latency-monitor-threshold', 100)}
+          remedy={settingLine(connection, 'latency-monitor-threshold', 100)}
         />
       {:else}
         <Remark

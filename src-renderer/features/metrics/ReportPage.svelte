@@ -70,11 +70,18 @@
   let typed = $state('')
   const filter = $derived(typed.trim())
   let askedFilter = $state('')
-  let wantedAddress = $state('')
+  let chosen = $state.raw<NodeLabel>()
   let order = $derived<Order | undefined>(sortedBy === undefined ? undefined : { columnId: sortedBy, isFalling: true })
   const answer = $derived(result?.ok ? result.value : undefined)
   const reading = $derived(answer && read(answer))
-  const address = $derived(reading?.nodes.some((node) => formatAddress(node) === wantedAddress) ? wantedAddress : '')
+  const address = $derived(chosen === undefined ? '' : formatAddress(chosen))
+  /** The chosen node stays if it doesn't answer: an action would otherwise go to all others. */
+  const nodes = $derived.by(() => {
+    const answering = reading?.nodes ?? []
+    return chosen === undefined || answering.some((node) => formatAddress(node) === address)
+      ? answering
+      : [...answering, chosen]
+  })
   const rows = $derived(matchingRows(reading?.rows ?? [], columns, filter, address))
 
   export async function refresh() {
@@ -129,18 +136,15 @@
       aria-label={text.node}
       data-testid="figures-node"
       value={address}
-      onchange={({ currentTarget }) => (wantedAddress = currentTarget.value)}
+      onchange={({ currentTarget }) => (chosen = nodes[currentTarget.selectedIndex - 1])}
     >
       <option value="">{text.allNodes}</option>
-      {#each reading?.nodes ?? [] as node (formatAddress(node))}<option value={formatAddress(node)}>
+      {#each nodes as node (formatAddress(node))}<option value={formatAddress(node)}>
           {node.shard ?? '?'}
           {formatAddress(node)}
         </option>{/each}
     </select>
-    {#if answer}{@render tools?.(
-        answer,
-        reading?.nodes.find((node) => formatAddress(node) === address),
-      )}{/if}
+    {#if answer}{@render tools?.(answer, chosen)}{/if}
     <div class="end flex-row flex-wrap">
       <span role="status" data-testid="figures-taken">
         {isAsking
@@ -179,7 +183,7 @@
             {lead}
             {leadTitle}
             {order}
-            onsort={(chosen) => (order = chosen)}
+            onsort={(wanted) => (order = wanted)}
           />{/key}
       {:else}
         <EmptyState

@@ -98,7 +98,7 @@
           {nodes}
           allCount={nodeCount}
           isWarning
-          remedy={settingLine(nodeCount, 'slowlog-log-slower-than', 10_000)}
+          remedy={settingLine(connection, 'slowlog-log-slower-than', 10_000)}
         />
       {:else}
         <Remark

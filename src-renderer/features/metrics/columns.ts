@@ -1,5 +1,5 @@
 import type { LoggedCommand, Rows } from '../../../src-main/contract/metrics.ts'
-import type { NodeLabel } from '../../../src-main/contract/model.ts'
+import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
 import type { Messages } from '../../i18n/en.ts'
 import type { Column } from './metric-table.ts'
 import { formatCount } from '../../../src-main/shared/format.ts'
@@ -42,6 +42,6 @@ export function cutText(
 }
 
 /** CONFIG SET as a terminal of this connection takes it. */
-export function settingLine(nodeCount: number, name: string, value: number): string {
-  return `${nodeCount > 1 ? ':all ' : ''}CONFIG SET ${name} ${value}`
+export function settingLine({ kind }: ConnectionInfo, name: string, value: number): string {
+  return `${kind === 'cluster' ? ':all ' : ''}CONFIG SET ${name} ${value}`
 }

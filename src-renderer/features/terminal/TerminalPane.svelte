@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { getApp } from '../../app/app-state.svelte.ts'
+  import { dropFocus } from '../../ui/typed-line.ts'
   import type { TerminalTab } from './terminals.svelte.ts'
   import { TerminalScreenView } from './terminal-screen.ts'
   import { terminalTheme } from './terminal-theme.ts'
@@ -43,6 +44,11 @@
     view.whenSized((columns, rows) => void terminals.startSession(tab, view, { columns, rows }, app.language.tag))
   }
 
+  /** The browser would take the focus from a hidden pane only at its next frame, and keys come sooner. */
+  function giveUpFocus(pane: HTMLElement) {
+    if (pane.contains(document.activeElement)) dropFocus()
+  }
+
   function reopen() {
     const view = screen
     if (view === undefined) return
@@ -57,7 +63,7 @@
   })
 </script>
 
-<div class={['pane', { active }]} data-testid={active ? 'terminal' : undefined}>
+<div class={['pane', { active }]} data-testid={active ? 'terminal' : undefined} {@attach !active && giveUpFocus}>
   <div class="screen" {@attach attachScreen}></div>
   {#if tab.closedReason !== undefined}
     <div class="ended" role="status">

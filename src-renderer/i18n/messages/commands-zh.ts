@@ -19,6 +19,7 @@ export const commandsZh: Translations['commands'] = {
   tooLarge: (megabytes) =>
     `编辑器最多接受 ${megabytes} MB。更大的文件请去掉注释后这样发送：slotscope cli -c -n DATABASE < FILE`,
   noSuchPrimary: (node) => `${node} 已不是主节点。请为不带键的命令另选一个。`,
+  primaryReplaced: (node) => `检查之后 ${node} 已不再是主节点，因此没有发送任何命令。请重新运行。`,
   partlySent: (first, last) => `第 ${first} 到 ${last} 行中，只发送了发往可连接节点的那些，之后的行都没有发送。`,
   planGone: '这些命令已经运行过或已被替换。请重新运行。',
   stillRunning: '这个窗口的其他命令仍在运行。',

@@ -383,6 +383,18 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await picturesOf(page, 'terminal-production')
   })
 
+  it('types nothing into a terminal that the palette has just hidden', async () => {
+    await press('Control+Shift+K')
+    await page.keyboard.type('shop')
+    const isInTerminal = await page.locator('dialog input').evaluate(async (input) => {
+      input.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }))
+      for (let turn = 0; turn < 10; turn++) await Promise.resolve()
+      return document.activeElement.matches('.xterm *')
+    })
+    expect([isInTerminal, await page.getByTestId('environment-badge').innerText()]).toEqual([false, 'Production'])
+    await page.getByTestId('rail-connection').filter({ hasNotText: 'shop' }).click()
+  })
+
   it('gets a new terminal after closing the last of a connection, and not that of production', async () => {
     const others = page.locator('.tab-item').filter({ hasNotText: 'shop' })
     while ((await others.count()) > 0) await others.first().locator('.close').click()

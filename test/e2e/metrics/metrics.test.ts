@@ -255,7 +255,12 @@ describe.skipIf(isMissing(CHROMIUM, 'figures in the page')).each(LOOKS)(
       async () => {
         for (const [at, node] of nodes.entries()) await node.acl('SETUSER', FORMULA, 'on', `>sesame${at % 2}`, '+get')
         await nodes[2]!.config('SET', 'masterauth', 'sesame')
+        await open('slow')
+        await page.getByTestId('figures-node').selectOption(`127.0.0.1:${ports[5]}`)
         await expect(nodes[5]!.shutdown('NOSAVE')).rejects.toThrow('closed')
+        await page.getByTestId('figures-refresh').click()
+        await page.getByTestId('figures-silence').waitFor(WAIT)
+        expect(await page.getByTestId('figures-node').inputValue()).toBe(`127.0.0.1:${ports[5]}`)
         await open('differences')
         expect(await page.getByTestId('figures-silence').innerText()).toContain(`:${ports[5]}`)
         const names = async (): Promise<Set<string>> =>

@@ -363,6 +363,30 @@ it.skipIf(isKindMissing('redis-8.8', 'a released entry'))(
   60_000,
 )
 
+it.skipIf(isKindMissing('redis-8.8', 'a failover before a run'))(
+  'sends nothing if the node for commands without keys was replaced since the check',
+  async () => {
+    const cluster = await TribCluster.start('redis-8.8', { primaries: 3, replicas: 1 })
+    onTestFinished(() => cluster.stop())
+    const home = { host: '127.0.0.1', port: cluster.nodes[0].port }
+    const { connectionId } = await lab.page.value('connection.open', home)
+    const transfer = await sendText(lab.page, 'SET a 1\nCONFIG SET maxclients 777')
+    const { planId } = await lab.page.value('commands.check', { connectionId, transfer, home })
+    const port = await until(
+      'it has a replica',
+      async () => /port=(\d+),state=online/.exec(await cluster.nodes[0].text('info', 'replication'))?.[1],
+    )
+    await cluster.nodes.find((node) => node.port === Number(port)).call('cluster', 'failover', 'takeover')
+    await until(
+      'the app has seen it',
+      async () => !(await lab.page.call('commands.route', { connectionId, lines: [], home })).ok,
+    )
+    expect((await lab.page.call('commands.run', { planId, goesOn: false })).message).toContain('nothing was sent')
+    expect(await cluster.nodes[2].call('dbsize')).toBe(0)
+  },
+  60_000,
+)
+
 it('reads files as people save them, and names an unknown encoding', async () => {
   const read = async (bytes: Buffer) =>
     lab.page.call('commands.readFile', { transfer: await sendText(lab.page, bytes) })

@@ -114,7 +114,7 @@ describe.skipIf(isKindMissing('redis-8.8', 'newer types'))('on Redis 8.8', { tim
       ],
       gaps: [],
     })
-    expect(await ask('sizes.hotKeys')).toEqual({ state: 'ended', canStart: true, keys: [], gaps: [] })
+    expect(await ask('sizes.hotKeys')).toEqual({ state: 'ended', canStart: true, isSampled: false, keys: [], gaps: [] })
     expect([await ask('sizes.trackHotKeys'), await ask('sizes.trackHotKeys')]).toEqual([[], []])
     await Promise.all(Array.from({ length: 500 }, () => node.call('get', 'b')))
     expect(await ask('sizes.hotKeys')).toMatchObject({
@@ -122,6 +122,9 @@ describe.skipIf(isKindMissing('redis-8.8', 'newer types'))('on Redis 8.8', { tim
       keys: [{ name: 'b', netBytes: expect.toSatisfy((bytes) => bytes > 1_500_000) }],
     })
     expect(await node.text('info', 'commandstats')).not.toContain('cmdstat_scan')
+    await node.call('hotkeys', 'stop')
+    await node.call('hotkeys', 'start', 'metrics', 1, 'net', 'sample', 10)
+    expect(await ask('sizes.hotKeys')).toMatchObject({ isSampled: true })
   })
 })
 

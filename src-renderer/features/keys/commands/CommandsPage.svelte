@@ -2,7 +2,7 @@
   import { onDestroy, tick, untrack } from 'svelte'
   import type { CommandRoute, PlanSummary } from '../../../../src-main/contract/commands.ts'
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
-  import { displayAddress, formatAddress } from '../../../../src-main/shared/address.ts'
+  import { displayAddress, formatAddress, sameAddress } from '../../../../src-main/shared/address.ts'
   import { formatCount } from '../../../../src-main/shared/format.ts'
   import { getApp } from '../../../app/app-state.svelte.ts'
   import ConfirmDialog from '../../../ui/ConfirmDialog.svelte'
@@ -27,6 +27,11 @@
   const text = $derived(app.messages.commands)
   const destination = watchDestination(app, () => address)
   const primaries = $derived(destination.value?.servers ?? [])
+  /** The chosen one stays after its failover, so that the refusal names a node that the user sees. */
+  const homes = $derived.by(() => {
+    const { home } = draft
+    return home === undefined || primaries.some((node) => sameAddress(node, home)) ? primaries : [...primaries, home]
+  })
   const docs = app.bridge.call('commands.docs', address).then((result) => (result.ok ? result.value : []))
   let editor = $state.raw<{ readonly mode: CommandMode; readonly code: CodeEditor }>()
   let hasSelection = $state(false)
@@ -207,9 +212,9 @@
           class="input"
           data-testid="commands-home"
           value={formatAddress(draft.home ?? primaries[0]!)}
-          onchange={({ currentTarget }) => (draft.home = primaries[currentTarget.selectedIndex])}
+          onchange={({ currentTarget }) => (draft.home = homes[currentTarget.selectedIndex])}
         >
-          {#each primaries as node (formatAddress(node))}<option value={formatAddress(node)}>
+          {#each homes as node (formatAddress(node))}<option value={formatAddress(node)}>
               {displayAddress(node)}
             </option>{/each}
         </select>

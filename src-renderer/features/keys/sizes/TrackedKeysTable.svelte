@@ -55,6 +55,7 @@
   {/snippet}
   {#snippet notes()}
     {#if tracked.startedAtMs !== undefined}<p class="text-note">{startOf(tracked.startedAtMs)}</p>{/if}
+    {#if tracked.isSampled}<p class="text-note">{text.trackedSample}</p>{/if}
     <GapNote gaps={refusals.length > 0 ? refusals : tracked.gaps} />
   {/snippet}
   {#each tracked.keys as { name, isCut, cpuUs, netBytes, node }, at (at)}

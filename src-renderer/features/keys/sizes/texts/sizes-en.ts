@@ -60,6 +60,7 @@ export const sizesEn = {
     tracked: 'Hot keys by CPU and traffic',
     trackedHint:
       'Counted by the servers with HOTKEYS, in all databases together: a name opens the key of the chosen one. Tracking replaces their last results.',
+    trackedSample: 'Only a sample of the commands was counted, so the real numbers are higher.',
     track: 'Track for 10 s',
     tracking: 'Tracking…',
     noneTracked: 'No key was used in that time.',

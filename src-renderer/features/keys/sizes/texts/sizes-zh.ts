@@ -58,6 +58,7 @@ export const sizesZh: typeof sizesEn = {
     tracked: '按 CPU 和流量统计的热键',
     trackedHint:
       '由服务器用 HOTKEYS 统计，所有数据库合并计算：点击键名打开的是当前所选数据库中的键。跟踪会替换它们上一次的结果。',
+    trackedSample: '只统计了部分抽样命令，实际数值更高。',
     track: '跟踪 10 秒',
     tracking: '正在跟踪…',
     noneTracked: '这段时间内没有键被使用。',
