@@ -22,7 +22,7 @@ import { Gossip } from '../features/gossip/gossip.svelte.ts'
 import { HealthChecks } from '../features/change/health-checks.svelte.ts'
 import { Keys } from '../features/keys/keys.svelte.ts'
 import { Lab } from '../features/lab/lab.svelte.ts'
-import { showTerminalOfKeys } from '../features/terminal/terminal-of-keys.ts'
+import { showTerminalOfKeys } from '../features/terminal/terminal-of-keys.svelte.ts'
 import { inSequence } from '../i18n/in-sequence.ts'
 import { dropFocus } from '../ui/typed-line.ts'
 import { Language } from '../i18n/language.svelte.ts'
@@ -278,7 +278,7 @@ export class App {
       // A terminal of another connection stays only while the user sees it.
       if (!this.layout.dockShown || this.layout.dockTab !== 'terminal') this.terminals.showFor(selected.connectionId)
       if (this.terminals.activeId === undefined) this.#addTerminal(selected)
-      if (this.layout.view === 'keys') showTerminalOfKeys(this, selected)
+      if (this.layout.view === 'keys') showTerminalOfKeys(this)
     }
     this.layout.showDock('terminal')
     this.terminals.focus()

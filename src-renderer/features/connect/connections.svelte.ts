@@ -75,11 +75,6 @@ export class Connections {
     }
   }
 
-  /** A new object for each choice; undefined before the first. */
-  chosenFor(connectionId: string): Keyspace | undefined {
-    return this.#chosen.get(connectionId)
-  }
-
   choose({ connectionId, keyspace }: KeyspaceAddress): void {
     this.#chosen.set(connectionId, keyspace)
   }

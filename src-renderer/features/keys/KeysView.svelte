@@ -1,11 +1,10 @@
 <script lang="ts">
-  import { untrack } from 'svelte'
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
   import EmptyState from '../../ui/EmptyState.svelte'
   import PageSwitch from '../../ui/PageSwitch.svelte'
   import { getApp } from '../../app/app-state.svelte.ts'
   import { keyspaceId } from '../connect/connections.svelte.ts'
-  import { showTerminalOfKeys } from '../terminal/terminal-of-keys.ts'
+  import { keepTerminalOfKeys } from '../terminal/terminal-of-keys.svelte.ts'
   import { KEY_PAGES } from './keys.svelte.ts'
   import BulkDialogs from './bulk/BulkDialogs.svelte'
   import BulkPage from './bulk/BulkPage.svelte'
@@ -34,10 +33,7 @@
     return () => (app.layout.isSpread = false)
   })
 
-  $effect(() => {
-    void shownId
-    if (app.layout.dockShown && app.layout.dockTab === 'terminal') untrack(() => showTerminalOfKeys(app, connection))
-  })
+  keepTerminalOfKeys(app)
 </script>
 
 <PageSwitch

@@ -278,6 +278,13 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await press('Control+Backquote')
     await page.keyboard.type('set reloaded 1\n')
     await has('reloaded', '1')
+
+    await click('tab-cluster')
+    await page.locator('.tab-item .name').filter({ hasText: '[5]' }).click()
+    await click('tab-keys')
+    await press('Control+Backquote')
+    await page.keyboard.type('set arrived 1\n')
+    await has('arrived', '1')
   })
 
   it('stays in Run commands with a Tab that comes before the list, and leaves it after Escape', async () => {

@@ -1,0 +1,51 @@
+import { untrack } from 'svelte'
+import type { Layout } from '../../app/layout.svelte.ts'
+import type { Connections } from '../connect/connections.svelte.ts'
+import type { TerminalInsights } from './terminal-insights.svelte.ts'
+import type { Terminals } from './terminals.svelte.ts'
+
+/* The terminal below the keys is in their database and group, unless the user has chosen another tab or run SELECT while they are shown. */
+
+interface Parts {
+  readonly connections: Connections
+  readonly layout: Layout
+  readonly terminals: Terminals
+  readonly terminalInsights: TerminalInsights
+}
+
+/** The tab that may stay below the present keys, wherever it is by now. */
+let settledId: number | undefined
+
+/** For as long as the calling component shows keys. */
+export function keepTerminalOfKeys(parts: Parts): void {
+  const { connections, layout, terminals } = parts
+  let servedCount = untrack(() => terminals.focusRequests)
+
+  $effect(() => {
+    void connections.shownId
+    settledId = undefined
+  })
+  $effect(() => {
+    void connections.shownId
+    const isShown = layout.dockShown && layout.dockTab === 'terminal'
+    const isAsked = terminals.focusRequests !== servedCount
+    servedCount = terminals.focusRequests
+    if (isAsked) settledId = untrack(() => terminals.activeId)
+    else if (isShown) untrack(() => showTerminalOfKeys(parts))
+  })
+}
+
+export function showTerminalOfKeys({ connections, terminals, terminalInsights }: Parts): void {
+  const { selected } = connections
+  if (selected === undefined || !terminals.hasTabFor(selected.connectionId) || terminals.activeId === settledId) return
+  const { db, group } = connections.addressOf(selected.connectionId).keyspace
+  const fitting = terminals.tabs.filter(
+    (tab) =>
+      tab.connectionId === selected.connectionId &&
+      tab.follows === group &&
+      (terminalInsights.stateOf(tab.terminalId)?.db ?? tab.db ?? selected.db ?? 0) === db,
+  )
+  if (fitting.length === 0) terminals.open(selected, undefined, group, db)
+  else if (fitting.every(({ tabId }) => tabId !== terminals.activeId)) terminals.activeId = fitting.at(-1)!.tabId
+  settledId = terminals.activeId
+}
