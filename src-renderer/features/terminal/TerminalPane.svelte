@@ -40,8 +40,13 @@
   function begin(view: TerminalScreenView) {
     screen = view
     terminals.screens.set(tab.tabId, view)
-    if (tab.before !== undefined && tab.before.lines.length > 0) view.write(`${tab.before.lines.join('\r\n')}\r\n`)
+    if (tab.before !== undefined && tab.before.lines.length > 0) endOldText(view, tab.before.lines)
     view.whenSized((columns, rows) => void terminals.startSession(tab, view, { columns, rows }, app.language.tag))
+  }
+
+  /** Below an open MULTI, the user would otherwise take the next command for a queued one. */
+  function endOldText(view: TerminalScreenView, lines: readonly string[] = ['']) {
+    view.write([...lines, text.newSession, ''].join('\r\n'))
   }
 
   /** The browser would take the focus from a hidden pane only at its next frame, and keys come sooner. */
@@ -53,7 +58,7 @@
     const view = screen
     if (view === undefined) return
     terminals.markReopening(tab.tabId)
-    view.write('\r\n')
+    endOldText(view)
     void terminals.startSession(tab, view, { columns: view.columns, rows: view.rows }, app.language.tag)
     view.focus()
   }

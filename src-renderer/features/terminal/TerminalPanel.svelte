@@ -51,12 +51,8 @@
     if (active !== undefined && keyspaceOf(active) === keyspace) terminals.focus()
   }
 
-  function keyspaceOf(tab: TerminalTab): string {
-    return JSON.stringify([tab.connectionId, tab.follows, dbOf(tab)])
-  }
-
-  function dbOf({ terminalId, db = 0 }: TerminalTab): number {
-    return insights.stateOf(terminalId)?.db ?? db
+  function keyspaceOf({ connectionId, follows, db = 0 }: TerminalTab): string {
+    return JSON.stringify([connectionId, follows, db])
   }
 
   /** Without the focus the hint beside the tabs goes, and the button moves away under the pointer. */
@@ -113,7 +109,7 @@
               >
                 {#if badge}<ShardBadge {...badge} />{/if}
                 <span class="truncate">{labelOf(tab)}</span>
-                {#if dbOf(tab) > 0}<span>[{dbOf(tab)}]</span>{/if}
+                {#if tab.db}<span>[{tab.db}]</span>{/if}
                 {#if isProduction(tab)}
                   <b class="production" data-testid="terminal-production">
                     {app.messages.rail.environments.production}

@@ -1,7 +1,6 @@
 import { untrack } from 'svelte'
 import type { Layout } from '../../app/layout.svelte.ts'
 import type { Connections } from '../connect/connections.svelte.ts'
-import type { TerminalInsights } from './terminal-insights.svelte.ts'
 import type { Terminals } from './terminals.svelte.ts'
 
 /* The terminal below the keys is in their database and group, unless the user has chosen another tab or run SELECT while they are shown. */
@@ -10,7 +9,6 @@ interface Parts {
   readonly connections: Connections
   readonly layout: Layout
   readonly terminals: Terminals
-  readonly terminalInsights: TerminalInsights
 }
 
 /** The tab that may stay below the present keys, wherever it is by now. */
@@ -35,15 +33,12 @@ export function keepTerminalOfKeys(parts: Parts): void {
   })
 }
 
-export function showTerminalOfKeys({ connections, terminals, terminalInsights }: Parts): void {
+export function showTerminalOfKeys({ connections, terminals }: Parts): void {
   const { selected } = connections
   if (selected === undefined || !terminals.hasTabFor(selected.connectionId) || terminals.activeId === settledId) return
   const { db, group } = connections.addressOf(selected.connectionId).keyspace
   const fitting = terminals.tabs.filter(
-    (tab) =>
-      tab.connectionId === selected.connectionId &&
-      tab.follows === group &&
-      (terminalInsights.stateOf(tab.terminalId)?.db ?? tab.db ?? selected.db ?? 0) === db,
+    (tab) => tab.connectionId === selected.connectionId && tab.follows === group && (tab.db ?? selected.db ?? 0) === db,
   )
   if (fitting.length === 0) terminals.open(selected, undefined, group, db)
   else if (fitting.every(({ tabId }) => tabId !== terminals.activeId)) terminals.activeId = fitting.at(-1)!.tabId

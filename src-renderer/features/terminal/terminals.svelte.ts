@@ -26,7 +26,7 @@ export interface TerminalTab {
   readonly node: NodeTarget | undefined
   /** The name under which sentinels watch the primary that it follows, whoever that is; undefined for a terminal that stays. */
   readonly follows: string | undefined
-  /** The database that its session begins in; undefined for the connection's. */
+  /** The database that its session is in, and that the next one begins in. Before the first, undefined stands for the connection's. */
   readonly db?: number | undefined
   /** The session's id while it is running. */
   readonly terminalId: string | undefined
@@ -59,6 +59,7 @@ export class Terminals {
   constructor(bridge: Bridge) {
     this.#bridge = bridge
     bridge.on('terminal.output', ({ terminalId, data }) => this.#wires.output(terminalId, data))
+    bridge.on('terminal.state', ({ terminalId, state }) => this.#noteDatabase(terminalId, state.db))
     bridge.on('terminal.closed', ({ terminalId, reason }) => this.#ended(terminalId, reason))
   }
 
@@ -196,6 +197,11 @@ export class Terminals {
     }
     this.tabs = this.tabs.filter((tab) => tab.tabId !== tabId)
     this.#recentIds = this.#recentIds.filter((each) => each !== tabId)
+  }
+
+  #noteDatabase(terminalId: string, db: number): void {
+    const tab = this.tabs.find((each) => each.terminalId === terminalId)
+    if (tab !== undefined && tab.db !== db) this.#change(tab.tabId, { db })
   }
 
   #ended(terminalId: string, reason: Message): void {

@@ -287,6 +287,17 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await has('arrived', '1')
   })
 
+  it('opens an ended terminal in the database that it was in, and is told that its transaction is over', async () => {
+    await page.keyboard.type('select 6\nmulti\n')
+    await until('the transaction is open', async () => (await terminalText(page)).includes('[6](TX)'))
+    await press('Control+D')
+    await page.getByRole('button', { name: 'Open again' }).click()
+    await page.keyboard.type('set sixth 1\n')
+    await until('the key is in database 6', async () => (await server.text('info', 'keyspace')).includes('db6:keys=1'))
+    expect(await terminalText(page)).toMatch(/\(TX\)[^]*New session[^]*sixth/)
+    await picturesOf(page, 'terminal-new-session')
+  })
+
   it('stays in Run commands with a Tab that comes before the list, and leaves it after Escape', async () => {
     const isInEditor = () => page.evaluate(() => document.activeElement.matches('[data-editor]'))
     await click('keys-page-commands')
