@@ -74,11 +74,14 @@ export function recallLastUse(): Visit | undefined {
   return visit === undefined || visit.connections.length === 0 ? undefined : visit
 }
 
-/** The same visit where connections were opened anew. What belongs to those that were not is left out. */
+/**
+ * The same visit where connections were opened anew. What belongs to those that were not is left out, and so are terminals on a node:
+ * the connection may lead to other servers by now.
+ */
 export function withNewIds(visit: Visit, newIds: Readonly<Record<string, string | undefined>>): Visit {
   const tabs = visit.tabs.flatMap((tab) => {
     const connectionId = newIds[tab.connectionId]
-    return connectionId === undefined ? [] : [{ ...tab, connectionId }]
+    return connectionId === undefined || tab.node !== undefined ? [] : [{ ...tab, connectionId }]
   })
   return { ...visit, connectionId: newIds[visit.connectionId ?? ''], tabs }
 }
@@ -127,7 +130,6 @@ function tabOf(fields: Fields | undefined): KeptTab | undefined {
     node: addressOf(fields['node']),
     follows: textOf(fields['follows']),
     db: typeof fields['db'] === 'number' ? fields['db'] : undefined,
-    at: addressOf(fields['at']),
     lines,
     isActive: fields['isActive'] === true,
   }

@@ -1,5 +1,4 @@
 import type { Connections } from '../features/connect/connections.svelte.ts'
-import type { TerminalInsights } from '../features/terminal/terminal-insights.svelte.ts'
 import type { Terminals } from '../features/terminal/terminals.svelte.ts'
 import type { LastUse } from './last-use.svelte.ts'
 import { DOCK_TABS, type Layout } from './layout.svelte.ts'
@@ -13,17 +12,15 @@ interface Parts {
   readonly layout: Layout
   readonly screens: Screens
   readonly terminals: Terminals
-  readonly terminalInsights: TerminalInsights
 }
 
-export function currentVisit({ connections, lastUse, layout, screens, terminals, terminalInsights }: Parts): Visit {
-  const tabs = terminals.tabs.map(({ tabId, connectionId, label, node, follows, db, terminalId }) => ({
+export function currentVisit({ connections, lastUse, layout, screens, terminals }: Parts): Visit {
+  const tabs = terminals.tabs.map(({ tabId, connectionId, label, node, follows, db }) => ({
     connectionId,
     label,
     node,
     follows,
     db,
-    at: terminalInsights.stateOf(terminalId)?.address,
     isActive: tabId === terminals.activeId,
     lines: screens.linesOf(tabId),
   }))

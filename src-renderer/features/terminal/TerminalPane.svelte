@@ -40,7 +40,7 @@
   function begin(view: TerminalScreenView) {
     screen = view
     terminals.screens.set(tab.tabId, view)
-    if (tab.before !== undefined && tab.before.lines.length > 0) endOldText(view, tab.before.lines)
+    if (tab.oldLines?.length) endOldText(view, tab.oldLines)
     view.whenSized((columns, rows) => void terminals.startSession(tab, view, { columns, rows }, app.language.tag))
   }
 

@@ -33,9 +33,7 @@
 
   /** A tab that was opened for a node shows the node of its current prompt, because that is where commands go. */
   function labelOf(tab: TerminalTab): string {
-    return tab.node === undefined
-      ? tab.label
-      : displayAddress(insights.stateOf(tab.terminalId)?.address ?? tab.before?.at ?? tab.node)
+    return tab.node === undefined ? tab.label : displayAddress(insights.stateOf(tab.terminalId)?.address ?? tab.node)
   }
 
   /** The marks at the top are those of the selected connection, and a terminal may be of another. */

@@ -32,13 +32,13 @@ export interface TerminalTab {
   readonly terminalId: string | undefined
   /** Why the session has ended. */
   readonly closedReason: Message | undefined
-  /** For a tab restored after a reload: the text of its old screen, and the node that its prompt showed. */
-  readonly before?: { readonly lines: readonly string[]; readonly at: NodeTarget | undefined } | undefined
+  /** For a tab restored after a reload: the text of its old screen. */
+  readonly oldLines?: readonly string[] | undefined
 }
 
 /** The part of a tab that survives a reload. */
-export interface KeptTab
-  extends Pick<TerminalTab, 'connectionId' | 'label' | 'node' | 'follows' | 'db'>, NonNullable<TerminalTab['before']> {
+export interface KeptTab extends Pick<TerminalTab, 'connectionId' | 'label' | 'node' | 'follows' | 'db'> {
+  readonly lines: readonly string[]
   readonly isActive: boolean
 }
 
@@ -90,7 +90,7 @@ export class Terminals {
 
   /** Restores the tabs from before a reload. Each gets a new session. */
   restore(kept: readonly KeptTab[]): void {
-    for (const { connectionId, label, node, follows, db, lines, at, isActive } of kept) {
+    for (const { connectionId, label, node, follows, db, lines, isActive } of kept) {
       const tab = {
         tabId: this.#nextTabId++,
         connectionId,
@@ -100,7 +100,7 @@ export class Terminals {
         db,
         terminalId: undefined,
         closedReason: undefined,
-        before: { lines, at },
+        oldLines: lines,
       }
       this.tabs = [...this.tabs, tab]
       if (isActive) this.activeId = tab.tabId
@@ -129,7 +129,7 @@ export class Terminals {
     this.activeId = this.#recentIds.find((each) => each !== undefined && ids.includes(each)) ?? ids.at(-1)
   }
 
-  /** Starts the session of a tab. */
+  /** Starts the session of a tab, at the server that the tab is named for, wherever an earlier one had gone. */
   async startSession(
     tab: TerminalTab,
     screen: TerminalScreen,
@@ -137,7 +137,7 @@ export class Terminals {
     language: LanguageTag,
   ): Promise<Result<{ readonly terminalId: string }>> {
     const { connectionId, follows, db } = tab
-    const node = follows === undefined ? (tab.before?.at ?? tab.node) : undefined
+    const node = follows === undefined ? tab.node : undefined
     const result = await this.#bridge.call('terminal.open', {
       connectionId,
       db,

@@ -296,6 +296,19 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await until('the key is in database 6', async () => (await server.text('info', 'keyspace')).includes('db6:keys=1'))
     expect(await terminalText(page)).toMatch(/\(TX\)[^]*New session[^]*sixth/)
     await picturesOf(page, 'terminal-new-session')
+    await page.keyboard.type('select 0\n')
+  })
+
+  it('has a terminal at the server of its tab after a reload, wherever it had connected', async () => {
+    const [other] = await startNodes('redis-server', 1, ['--save', ''])
+    onTestFinished(() => stopNodes([other]))
+    await page.keyboard.type(`connect 127.0.0.1 ${other.port}\n`)
+    await until('it has connected', async () => (await terminalText(page)).includes(`:${other.port}>`))
+    await page.reload()
+    await page.getByTestId('keys-database').focus()
+    await press('Control+Backquote')
+    await page.keyboard.type('set home 1\n')
+    await has('home', '1')
   })
 
   it('stays in Run commands with a Tab that comes before the list, and leaves it after Escape', async () => {

@@ -33,10 +33,10 @@ describe.skipIf(isMissing(CHROMIUM, 'the terminal in a real browser'))('the term
 
   it("completes and hints by the server's own documentation", async () => {
     await page.locator('[data-testid=terminal]:visible').click()
-    // The first hint shows that the documentation has arrived.
-    await page.keyboard.type('get')
-    await shows(/> get key$/)
-    await page.keyboard.type('d')
+    // The built-in documentation lacks this command, so its hint shows that the server's has arrived.
+    await page.keyboard.type('getdel')
+    await shows(/> getdel key$/)
+    await page.keyboard.press('Backspace')
     await page.keyboard.press('Tab')
     await shows(/> GETDEL key$/)
     await page.keyboard.press('Control+u')

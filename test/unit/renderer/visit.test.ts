@@ -34,7 +34,6 @@ describe('what is kept for the next start', () => {
     connectionId: 'old',
     label: 'shop',
     node: undefined,
-    at: undefined,
     follows: undefined,
     lines: ['127.0.0.1:7000> GET card:1', '"4111 1111"'],
     isActive: true,
@@ -74,7 +73,12 @@ describe('what is kept for the next start', () => {
 
   it('finds its way to connections that were opened anew', () => {
     const other = { ...tab, connectionId: 'gone' }
-    expect(withNewIds({ ...visit, tabs: [tab, other] }, { old: 'new', gone: undefined })).toMatchObject({
+    expect(
+      withNewIds(
+        { ...visit, tabs: [tab, other, { ...tab, node: { host: 'old', port: 1 } }] },
+        { old: 'new', gone: undefined },
+      ),
+    ).toMatchObject({
       connectionId: 'new',
       tabs: [{ connectionId: 'new', label: 'shop' }],
     })

@@ -63,7 +63,7 @@ export const terminalEn = {
     needsConnection: 'Start a sandbox or connect to a cluster first.',
     open: 'Open terminal',
     closed: (reason: string) => `This session has ended${reason === '' ? '' : `: ${reason}`}.`,
-    newSession: '(New session. A MULTI, WATCH or AUTH above no longer holds.)',
+    newSession: '(New session. A MULTI, WATCH, AUTH or CONNECT above no longer holds.)',
     reopen: 'Open again',
     notLoaded: 'The terminal could not be loaded. Reload the page.',
     wayOut: 'leaves the terminal',

@@ -62,7 +62,7 @@ export const terminalZh: Wording<typeof terminalEn> = {
     needsConnection: '请先启动沙箱或连接到集群。',
     open: '打开终端',
     closed: (reason) => `会话已结束${reason === '' ? '' : `：${reason}`}。`,
-    newSession: '（新会话。上面的 MULTI、WATCH 或 AUTH 已不再有效。）',
+    newSession: '（新会话。上面的 MULTI、WATCH、AUTH 或 CONNECT 已不再有效。）',
     reopen: '重新打开',
     notLoaded: '无法加载终端。请重新加载页面。',
     wayOut: '离开终端',
