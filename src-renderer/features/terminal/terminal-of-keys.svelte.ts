@@ -26,9 +26,8 @@ export function keepTerminalOfKeys(parts: Parts): void {
   $effect(() => {
     void connections.shownId
     const isShown = layout.dockShown && layout.dockTab === 'terminal'
-    const isAsked = terminals.focusRequests !== servedCount
-    servedCount = terminals.focusRequests
-    if (isAsked) settledId = untrack(() => terminals.activeId)
+    const { activeId, focusRequests } = terminals
+    if (focusRequests !== servedCount) [servedCount, settledId] = [focusRequests, activeId]
     else if (isShown) untrack(() => showTerminalOfKeys(parts))
   })
 }
@@ -40,7 +39,8 @@ export function showTerminalOfKeys({ connections, terminals }: Parts): void {
   const fitting = terminals.tabs.filter(
     (tab) => tab.connectionId === selected.connectionId && tab.follows === group && (tab.db ?? selected.db ?? 0) === db,
   )
-  if (fitting.length === 0) terminals.open(selected, undefined, group, db)
-  else if (fitting.every(({ tabId }) => tabId !== terminals.activeId)) terminals.activeId = fitting.at(-1)!.tabId
+  const wasClosed = settledId !== undefined && terminals.tabs.every(({ tabId }) => tabId !== settledId)
+  if (fitting.length === 0 && !wasClosed) terminals.open(selected, undefined, group, db)
+  else if (fitting.every(({ tabId }) => tabId !== terminals.activeId)) terminals.activeId = fitting.at(-1)?.tabId
   settledId = terminals.activeId
 }

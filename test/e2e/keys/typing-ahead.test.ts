@@ -269,6 +269,7 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
 
     await choose('5')
     await page.locator('.tab-item.active .close').click()
+    expect(await page.getByTestId('terminal').count()).toBe(0)
     await press('Control+Backquote')
     await page.keyboard.type('set fifth 1\n')
     await until('the key is in database 5', async () => (await server.text('info', 'keyspace')).includes('db5:keys=1'))
