@@ -79,7 +79,7 @@ const edit = v.variant('kind', [
   v.object({ kind: v.literal('remove'), place, version: short, seenScore: v.optional(short) }),
   v.object({ kind: v.literal('score'), name, seenScore: short, score: short }),
   v.object({ kind: v.literal('expire'), field: v.optional(name), ttlMs }),
-  v.object({ kind: v.literal('acknowledge'), group: name, id: entryId }),
+  v.object({ kind: v.literal('acknowledge'), group: name, id: entryId, seenConsumer: v.optional(name) }),
   v.object({ kind: v.literal('createGroup'), group: name, id: lastReadId }),
   v.object({ kind: v.literal('moveGroup'), group: name, id: lastReadId, seenId: entryId }),
   v.object({ kind: v.literal('destroyGroup'), group: name, seenPendingCount: count }),

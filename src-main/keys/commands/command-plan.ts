@@ -3,6 +3,7 @@ import { slotOfKeys } from '../../client/redirect.ts'
 import { asciiLower, asciiTrim } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { Message } from '../../shared/message.ts'
+import { unquotedParts } from '../../shared/quoting/inline.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { commandsMessages } from '../messages/commands.ts'
 import type { Command } from '../values/key-line.ts'
@@ -134,6 +135,8 @@ export async function readScript(router: CommandRouter, script: Bytes, words: Sc
   const [keys, args] = [readWords(words.keys), readWords(words.args)]
   const problem = keys.problem ?? args.problem
   if (problem !== undefined) return { args: [], problem }
+  if (unquotedParts(words.keys)!.some((word) => word.endsWith(',')))
+    return { args: [], problem: commandsMessages.commaInKeys }
   const name = router.cluster.isReadOnly ? 'EVAL_RO' : 'EVAL'
   return router.read([name, script, String(keys.args.length), ...keys.args, ...args.args])
 }

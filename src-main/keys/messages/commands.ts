@@ -4,6 +4,7 @@ export const commandsMessages = defineMessages('commands', {
   badQuotes: 'A quote is not closed, or a word follows it without a blank.',
   straySyntax: (sign: string) =>
     `The ${sign} and what follows would be sent as arguments. Give a comment or a command its own line, or put the word in quotes.`,
+  commaInKeys: 'Separate keys by blanks, not commas. Put a name that ends with a comma in quotes.',
   zeroByte: 'The line has a zero byte. Write it as "\\x00".',
   unknown: (name: string) => `The server has no command ${name}.`,
   noReadOnlyScripts: 'This server can’t keep a script from writing. That needs EVAL_RO, from Redis 7.0 on.',

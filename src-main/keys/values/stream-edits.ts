@@ -22,7 +22,7 @@ export function applyStreamEdit(line: KeyLine, edit: StreamEdit): Promise<EditOu
   const group = bytesFromExact(edit.group)
   switch (edit.kind) {
     case 'acknowledge':
-      return writeOnce(line, [['XACK', key, group, edit.id]], doneIfCounted)
+      return acknowledge(line, group, edit)
     case 'createGroup':
       return writeOnce(line, [['XGROUP', 'CREATE', key, group, edit.id]], outcomeOfGroup)
     case 'moveGroup':
@@ -39,6 +39,18 @@ export function applyStreamEdit(line: KeyLine, edit: StreamEdit): Promise<EditOu
     case 'claim':
       return claim(line, group, edit)
   }
+}
+
+/** Another consumer may have claimed the entry, and be at work on it. */
+function acknowledge(
+  line: KeyLine,
+  group: Bytes,
+  { id, seenConsumer }: Extract<StreamEdit, { kind: 'acknowledge' }>,
+): Promise<EditOutcome> {
+  const writes = [['XACK', line.key, group, id]]
+  if (seenConsumer === undefined) return writeOnce(line, writes, doneIfCounted)
+  const isStillTheirs = replyIs(['XPENDING', line.key, group, id, id, '1', bytesFromExact(seenConsumer)], id, 'changed')
+  return writeChecked(line, { checks: [hasType(line.key, 'stream'), isStillTheirs], writes })
 }
 
 async function claim(

@@ -127,7 +127,12 @@ export type NewMember =
 
 /** An id may be `$`, the stream's last one. */
 export type StreamEdit =
-  | { readonly kind: 'acknowledge'; readonly group: string; readonly id: string }
+  | {
+      readonly kind: 'acknowledge'
+      readonly group: string
+      readonly id: string
+      readonly seenConsumer?: string | undefined
+    }
   | { readonly kind: 'createGroup'; readonly group: string; readonly id: string }
   | { readonly kind: 'moveGroup'; readonly group: string; readonly id: string; readonly seenId: string }
   /** Only while it has no more pending entries than were seen. */

@@ -3,6 +3,7 @@ import type { Translations } from '../../../src-main/contract/messages.ts'
 export const commandsZh: Translations['commands'] = {
   badQuotes: '引号没有闭合，或者引号后面缺少空格。',
   straySyntax: (sign) => `${sign} 及其后的内容会作为参数发送。请把注释或命令单独写在一行，或者给这个词加上引号。`,
+  commaInKeys: '请用空格而不是逗号分隔键。以逗号结尾的键名请加引号。',
   zeroByte: '这一行含有零字节。请写作 "\\x00"。',
   unknown: (name) => `服务器没有 ${name} 命令。`,
   noReadOnlyScripts: '这台服务器无法阻止脚本写入。这需要 Redis 7.0 起才有的 EVAL_RO。',

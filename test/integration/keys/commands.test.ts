@@ -271,6 +271,7 @@ for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2',
         expect([results[0].reply, await client.get('{u} 2')]).toEqual(['(integer) 2', 'a b'])
         expect((await check('return 1', { script: { keys: 'a b', args: '' } })).problemCount).toBe(1)
         expect((await check('return 1', { script: { keys: 'a', args: '"\\u4e2d"' } })).problemCount).toBe(1)
+        expect((await check('return 1', { script: { keys: '{a}1, {a}2', args: '' } })).problemCount).toBe(1)
         expect((await check('SET a "\\u4e2d"')).problemCount).toBe(1)
       })
 

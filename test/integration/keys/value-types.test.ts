@@ -217,6 +217,7 @@ for (const kind of ['redis-6.2', 'valkey-9'] as const)
           await edit({ kind: 'claim', id: '1-0', consumer: 'two', seenIdleMs: 0 }),
           await pending(),
         ]).toEqual(['changed', 'done', 'changed', 'gone', 'done', ['1-0 two', '2-0 one']])
+        expect(await edit({ kind: 'acknowledge', id: '1-0', seenConsumer: 'one' })).toBe('changed')
         expect(await edit({ kind: 'destroyGroup', seenPendingCount: 1 })).toBe('changed')
         expect(await edit({ kind: 'moveGroup', id: '1', seenId: '0-0' })).toBe('changed')
         await edit({ kind: 'moveGroup', id: '4', seenId: '0-0' })

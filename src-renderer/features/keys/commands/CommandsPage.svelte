@@ -123,7 +123,12 @@
     // By now `connection` may be another one, and nobody would see the confirmation.
     if (isClosed) return app.notices.tell(app.messages.commands.leftEarly, '', 'warn')
     if (plan.writeCount > 0 && connection.environment === 'production') toConfirm = plan
-    else await draft.run(plan)
+    else await send(plan)
+  }
+
+  async function send(plan: PlanSummary) {
+    const { name } = connection
+    if (!(await draft.run(plan)) && isClosed) app.notices.tell(app.messages.commands.failedUnseen(name), '', 'warn')
   }
 
   /** The browser gives the focus back to a button, but not into the editor's shadow root. */
@@ -266,7 +271,7 @@
     {connection}
     testId="commands-confirm"
     onclose={closeConfirmation}
-    onconfirm={() => void draft.run(draft.plan!)}
+    onconfirm={() => void send(draft.plan!)}
   >
     <ul class="mono text-small" aria-label={text.modes.commands} data-testid="commands-writes">
       {#each plan.firstWrites as command, at (at)}<li class="truncate" title={command}>{command}</li>{/each}

@@ -81,7 +81,8 @@ export class CommandDraft {
     return plan?.problemCount === 0 && plan.commandCount > 0 ? plan : undefined
   }
 
-  async run({ planId, writeCount }: PlanSummary): Promise<void> {
+  /** @returns whether all ran without an error */
+  async run({ planId, writeCount }: PlanSummary): Promise<boolean> {
     const { bridge } = this.#around
     this.isBusy = true
     let result = await bridge.call('commands.run', { planId, goesOn: this.goesOn })
@@ -90,10 +91,11 @@ export class CommandDraft {
       result = await bridge.call('commands.report', { planId })
     }
     const report = this.#valueOf(result)
-    if (report !== undefined && report.counts.ok === report.commandCount)
-      for (const mode of COMMAND_MODES) if (this.notRun[mode] === this.#checked) this.notRun[mode] = undefined
+    const isOk = report !== undefined && report.counts.ok === report.commandCount
+    if (isOk) for (const mode of COMMAND_MODES) if (this.notRun[mode] === this.#checked) this.notRun[mode] = undefined
     this.isBusy = false
     if (writeCount > 0) this.#onWritten()
+    return isOk && report.doubts.length === 0
   }
 
   /** Whether commands may have run of which no report has come. */

@@ -120,7 +120,7 @@
                 subject={id}
                 {isReadOnly}
                 testId="pending-acknowledge"
-                onuse={() => onask({ kind: 'acknowledge', group, id })}
+                onuse={() => onask({ kind: 'acknowledge', group, id, seenConsumer: consumer })}
               />
             </td>
           </tr>

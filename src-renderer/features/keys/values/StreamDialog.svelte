@@ -3,7 +3,7 @@
   export type StreamAction =
     | { readonly kind: 'trim' }
     | { readonly kind: 'createGroup' }
-    | { readonly kind: 'acknowledge'; readonly group: string; readonly id: string }
+    | { readonly kind: 'acknowledge'; readonly group: string; readonly id: string; readonly seenConsumer: string }
     | { readonly kind: 'moveGroup'; readonly group: string }
     | { readonly kind: 'destroyGroup'; readonly group: string }
     | { readonly kind: 'removeConsumer'; readonly group: string; readonly consumer: string }

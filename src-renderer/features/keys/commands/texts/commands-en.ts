@@ -15,6 +15,7 @@ export const commandsEn = {
       lua: 'Nothing ran, since some text is selected. A script only runs as a whole: choose Run.',
     },
     stillRunning: 'This did not run: the commands before it have not ended.',
+    failedUnseen: (name: string) => `Not all commands for ${name} succeeded. Their report is in Keys › Run commands.`,
     leftEarly: 'No command ran, since you left the page while they were checked.',
     runSelection: 'Run selected lines',
     stop: 'Stop',

@@ -15,6 +15,7 @@ export const commandsZh: typeof commandsEn = {
       lua: '有文本被选中，因此没有运行。脚本只能整体运行，请选择“运行”。',
     },
     stillRunning: '未运行：之前的命令尚未结束。',
+    failedUnseen: (name) => `发往 ${name} 的命令没有全部成功。报告在“键 › 运行命令”中。`,
     leftEarly: '你在检查命令期间离开了页面，因此没有运行任何命令。',
     runSelection: '运行所选的行',
     stop: '停止',
