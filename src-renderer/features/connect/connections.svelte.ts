@@ -6,6 +6,7 @@ import type { SavedConnection } from '../../../src-main/contract/connections.ts'
 import type { ConnectionInfo, Environment, Keyspace } from '../../../src-main/contract/model.ts'
 import { inGroups } from '../../../src-main/shared/connection-groups.ts'
 import { recallData, remember } from '../../app/remembered.ts'
+import { keepInTab, recallInTab } from '../../app/tab-memory.ts'
 import type { Bridge } from '../../bridge.ts'
 
 export const ENVIRONMENTS = ['none', 'development', 'staging', 'production'] as const satisfies readonly Environment[]
@@ -35,7 +36,7 @@ export class Connections {
   /** The keyspace that this window shows. */
   readonly shownId = $derived(this.selectedId === undefined ? undefined : keyspaceId(this.addressOf(this.selectedId)))
   /** What was chosen in this window. The services and other windows know nothing of it. */
-  readonly #chosen = new SvelteMap<string, Keyspace>()
+  readonly #chosen = new SvelteMap<string, Keyspace>(recallKeyspaces())
   readonly #bridge: Bridge
 
   constructor(bridge: Bridge) {
@@ -77,6 +78,7 @@ export class Connections {
 
   choose({ connectionId, keyspace }: KeyspaceAddress): void {
     this.#chosen.set(connectionId, keyspace)
+    keepInTab('keyspaces', [...this.#chosen])
   }
 
   /** Saved connections that are not open. Those that are open are in `list`. */
@@ -110,6 +112,12 @@ export class Connections {
     this.list = connections.filter((connection) => connection.status !== 'closed')
     if (this.selected === undefined) this.selectedId = this.list.at(-1)?.connectionId
   }
+}
+
+/** Those from before a reload. The services check them, as they check any. */
+function recallKeyspaces(): [string, Keyspace][] {
+  const kept = recallInTab('keyspaces')
+  return Array.isArray(kept) ? (kept.filter(Array.isArray) as [string, Keyspace][]) : []
 }
 
 export const [getConnections, setConnections] = createContext<Connections>()

@@ -61,6 +61,11 @@ export class Terminals {
     bridge.on('terminal.output', ({ terminalId, data }) => this.#wires.output(terminalId, data))
     bridge.on('terminal.state', ({ terminalId, state }) => this.#noteDatabase(terminalId, state.db))
     bridge.on('terminal.closed', ({ terminalId, reason }) => this.#ended(terminalId, reason))
+    // The services end a page's sessions with its link, and can't say so then.
+    bridge.onLink((status) => {
+      for (const { terminalId } of status === 'open' ? [] : this.tabs)
+        if (terminalId !== undefined) this.#ended(terminalId, '')
+    })
   }
 
   get activeId(): number | undefined {

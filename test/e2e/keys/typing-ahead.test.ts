@@ -278,7 +278,9 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await page.getByTestId('keys-database').focus()
     await press('Control+Backquote')
     await page.keyboard.type('set reloaded 1\n')
-    await has('reloaded', '1')
+    await until('it is in database 5', async () => (await server.text('info', 'keyspace')).includes('db5:keys=2'))
+    expect(await page.getByTestId('keys-database').inputValue()).toBe('5')
+    await choose('0')
 
     await click('tab-cluster')
     await page.locator('.tab-item .name').filter({ hasText: '[5]' }).click()
@@ -310,6 +312,25 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await press('Control+Backquote')
     await page.keyboard.type('set home 1\n')
     await has('home', '1')
+  })
+
+  it('sees that the terminal has ended with the link to the app', async () => {
+    await page.addInitScript(() => {
+      const Socket = WebSocket
+      globalThis.WebSocket = class extends Socket {
+        constructor(...args) {
+          super(...args)
+          globalThis.lastSocket = this
+        }
+      }
+    })
+    await page.reload()
+    await page.getByTestId('keys-database').focus()
+    await press('Control+Backquote')
+    await hasPrompt()
+    await page.evaluate(() => globalThis.lastSocket.close())
+    await page.getByTestId('terminal').getByText('This session has ended').waitFor(WAIT)
+    await page.reload()
   })
 
   it('stays in Run commands with a Tab that comes before the list, and leaves it after Escape', async () => {
