@@ -19,7 +19,8 @@ const MAX_SHOWN_WRITES = 8
 /** More than any server has that write. */
 const MAX_SHOWN_NAMES = 500
 /** The code of a stored script or function is not known here. */
-const OF_SEVERAL_DATABASES = /^(flushall|swapdb|move|migrate|sflush|trimslots|evalsha|fcall|cluster flushslot)( |$)/
+const OF_SEVERAL_DATABASES =
+  /^(flushall|swapdb|move|migrate|sflush|trimslots|evalsha|fcall|cluster flushslot|(config|function|script|acl) \w+)( |$)/
 const IN_SCRIPTS = /\b(select|flushall|swapdb|move|copy|migrate|sflush|trimslots|flushslot)\b/i
 
 /** One command, or those between MULTI and EXEC. */
@@ -81,7 +82,7 @@ export class CommandPlan {
     const name = asciiLower(args[0])
     if (name === 'multi' || name === 'exec') return this.#mark(line, name)
     this.commandCount++
-    this.changesOtherDatabases ||= mayReachOtherDatabases(name, args)
+    this.changesOtherDatabases ||= mayWrite === true && mayReachOtherDatabases(name, args)
     if (mayWrite === true) {
       this.#noteWrite(args)
       this.#written.add(this.router.routeOf(command).node)
@@ -121,7 +122,7 @@ export class CommandPlan {
 function mayReachOtherDatabases(name: Bytes, args: Command): boolean {
   if (name === 'copy') return args.slice(3).some((word) => /^db$/i.test(word))
   if (name === 'eval') return IN_SCRIPTS.test(args[1] ?? '')
-  return OF_SEVERAL_DATABASES.test(name === 'cluster' ? `${name} ${asciiLower(args[1] ?? '')}` : name)
+  return OF_SEVERAL_DATABASES.test(`${name} ${asciiLower((args[1] ?? '').slice(0, 64))}`)
 }
 
 /** KEYS and ARGV, each typed like the words of a command. */

@@ -51,6 +51,8 @@ export const valueMessages = defineMessages('value', {
   saveWouldEvict: (node: string, free: string, policy: string) =>
     `${node} has ${free} free, and might evict other keys to save this value (${policy}). Nothing was written. It needs three times the value’s size and 1 MB.`,
   trimPastEnd: 'The stream has no entry from that ID on, so all would be deleted. To empty it, keep the newest 0.',
+  groupPastEnd:
+    'The stream has no entry from that ID on, so the group could skip future ones. To skip all that it has now, use $.',
   claimedIsDeleted:
     'This entry was deleted from the stream, so it can’t be claimed. Acknowledge it to take it off the pending list.',
   copyGone: 'The copy under the new name was gone at once, as on a node that evicts keys. The key keeps its name.',

@@ -24,7 +24,9 @@ export function applyStreamEdit(line: KeyLine, edit: StreamEdit): Promise<EditOu
     case 'acknowledge':
       return acknowledge(line, group, edit)
     case 'createGroup':
-      return writeOnce(line, [['XGROUP', 'CREATE', key, group, edit.id]], outcomeOfGroup)
+      return refusePastEnd(line, edit.id, '0-0').then(() =>
+        writeOnce(line, [['XGROUP', 'CREATE', key, group, edit.id]], outcomeOfGroup),
+      )
     case 'moveGroup':
       return moveGroup(line, edit)
     case 'destroyGroup':
@@ -79,8 +81,7 @@ async function trim(
   { by, threshold, seenLength }: Extract<StreamEdit, { kind: 'trim' }>,
 ): Promise<EditOutcome> {
   const { key } = line
-  if (by === 'MINID' && listOf(await readClipped(line, ['XRANGE', key, threshold, '+', 'COUNT', '1'])).length === 0)
-    throw new ValueRefusal(valueMessages.trimPastEnd)
+  if (by === 'MINID' && (await isPastEnd(line, threshold))) throw new ValueRefusal(valueMessages.trimPastEnd)
   if (by === 'MAXLEN' && seenLength !== undefined)
     return trimCounted(line, threshold, Math.max(0, seenLength - Number(threshold)))
   return writeChecked(line, { checks: [hasType(key, 'stream')], writes: [['XTRIM', key, by, threshold]] })
@@ -108,9 +109,24 @@ async function moveGroup(
 ): Promise<EditOutcome> {
   const current = (await readGroups(line)).groups.find(({ name }) => name === group)
   if (current === undefined) return 'gone'
-  const wanted = id.includes('-') ? id : `${id}-0`
+  const wanted = wholeId(id)
   if (id !== '$' && isAfter(seenId, wanted) !== isAfter(current.lastDeliveredId, wanted)) return 'changed'
+  await refusePastEnd(line, id, current.lastDeliveredId)
   return writeOnce(line, [['XGROUP', 'SETID', line.key, bytesFromExact(group), id]], outcomeOfGroup)
+}
+
+/** The group would also skip entries that are yet to come. @param harmlessId it and earlier ones are always taken */
+async function refusePastEnd(line: KeyLine, id: string, harmlessId: string): Promise<void> {
+  if (id !== '$' && isAfter(wholeId(id), harmlessId) && (await isPastEnd(line, id)))
+    throw new ValueRefusal(valueMessages.groupPastEnd)
+}
+
+async function isPastEnd(line: KeyLine, id: string): Promise<boolean> {
+  return listOf(await readClipped(line, ['XRANGE', line.key, id, '+', 'COUNT', '1'])).length === 0
+}
+
+function wholeId(id: string): string {
+  return id.includes('-') ? id : `${id}-0`
 }
 
 async function destroyGroup(line: KeyLine, group: Bytes, seenPendingCount: number): Promise<EditOutcome> {

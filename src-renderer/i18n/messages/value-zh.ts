@@ -44,6 +44,7 @@ export const valueZh: Translations['value'] = {
   saveWouldEvict: (node, free, policy) =>
     `${node} 只剩 ${free} 空闲内存，保存这个值可能会淘汰其他键（${policy}）。没有写入任何内容。所需空闲内存为值大小的三倍再加 1 MB。`,
   trimPastEnd: '这个流从该 ID 起没有条目，所有条目都会被删除。要清空它，请保留最新的 0 条。',
+  groupPastEnd: '这个流从该 ID 起没有条目，消费组可能会跳过以后的条目。要跳过现有的全部条目，请使用 $。',
   claimedIsDeleted: '这个条目已从流中删除，无法认领。确认它即可将其移出待确认列表。',
   copyGone: '新键名下的副本随即消失了，例如节点正在淘汰键。原键名保持不变。',
   streamStateLacking: 'RESTORE 被拒绝，而其他命令无法完整复制这个流的待确认条目或 IDMP 状态。原键名保持不变。',

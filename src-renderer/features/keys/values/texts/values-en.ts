@@ -236,7 +236,7 @@ export const valuesEn = {
     streams: {
       acknowledge: {
         title: 'Acknowledge this entry?',
-        lead: 'The group takes it as processed, and won’t deliver it again. It stays in the stream.',
+        lead: 'The group takes it as processed, and won’t deliver it again. Nothing is deleted from the stream.',
         action: 'Acknowledge',
       },
       claim: {

@@ -237,7 +237,7 @@ export const valuesZh: typeof valuesEn = {
     streams: {
       acknowledge: {
         title: '确认这个条目？',
-        lead: '消费组会把它视为已处理，不再投递。它仍保留在流中。',
+        lead: '消费组会把它视为已处理，不再投递。不会从流中删除任何内容。',
         action: '确认',
       },
       claim: { title: '把这个条目转给另一个消费者', lead: '它仍然待确认，改由那个消费者处理。', action: '认领' },
