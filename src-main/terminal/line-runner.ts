@@ -89,6 +89,7 @@ export class LineRunner {
         return state.prefer(command)
       case 'connect':
         state.isLoginLost = false
+        state.isElsewhere = true
         return this.during('command', () => conversation.connect(false, { host: command.host, port: command.port }))
       case 'command':
         return this.runCommand(command.args, command.repeat)

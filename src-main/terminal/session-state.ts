@@ -34,6 +34,8 @@ export class SessionState {
   missing: 'multi' | 'watch' | undefined
   /** Whether the connection may have another user than the one that was typed. */
   isLoginLost = false
+  /** Whether the user has typed `connect`. */
+  isElsewhere = false
   /** A SELECT has not run because its transaction was lost or redirected, so later lines may be meant for either database. */
   isSelectLost = false
   private dbBeforeMulti = 0

@@ -369,13 +369,14 @@ export class TerminalSession {
 
   private tellState(): void {
     if (this.isClosed()) return
-    const { activity, format, target, progress, wantedDb } = this.state
+    const { activity, format, target, progress, wantedDb, isElsewhere } = this.state
     const { host, port } = this.link.address
     const state: TerminalState = {
       activity,
       address: { host, port },
       db: wantedDb,
       isConnected: this.link.isOpen,
+      isElsewhere,
       mode: format.mode,
       target,
       progress,

@@ -12,6 +12,8 @@ export interface TerminalState {
   /** The database that it was opened for, or that the user has selected since. */
   readonly db: number
   readonly isConnected: boolean
+  /** After `connect`, it may be at a server that is not the connection's. */
+  readonly isElsewhere: boolean
   readonly mode: OutputMode
   readonly target: Target
   /** The progress of the running trib subcommand. */

@@ -15,14 +15,14 @@ interface Parts {
 }
 
 export function currentVisit({ connections, lastUse, layout, screens, terminals }: Parts): Visit {
-  const tabs = terminals.tabs.map(({ tabId, connectionId, label, node, follows, db }) => ({
+  const tabs = terminals.tabs.map(({ tabId, connectionId, label, node, follows, db, oldLines = [] }) => ({
     connectionId,
     label,
     node,
     follows,
     db,
     isActive: tabId === terminals.activeId,
-    lines: screens.linesOf(tabId),
+    lines: terminals.screens.has(tabId) ? screens.linesOf(tabId) : oldLines,
   }))
   return {
     connections: lastUse.open,

@@ -31,9 +31,10 @@
   )
   const answers = $derived(insights.answersOf(active?.terminalId))
 
-  /** A tab that was opened for a node shows the node of its current prompt, because that is where commands go. */
+  /** A tab that was opened for a node, or has connected to one, shows the node of its current prompt, because that is where commands go. */
   function labelOf(tab: TerminalTab): string {
-    return tab.node === undefined ? tab.label : displayAddress(insights.stateOf(tab.terminalId)?.address ?? tab.node)
+    const address = insights.stateOf(tab.terminalId)?.address ?? tab.node
+    return address !== undefined && (tab.node !== undefined || tab.isElsewhere) ? displayAddress(address) : tab.label
   }
 
   /** The marks at the top are those of the selected connection, and a terminal may be of another. */
@@ -49,8 +50,8 @@
     if (active !== undefined && keyspaceOf(active) === keyspace) terminals.focus()
   }
 
-  function keyspaceOf({ connectionId, follows, db = 0 }: TerminalTab): string {
-    return JSON.stringify([connectionId, follows, db])
+  function keyspaceOf({ connectionId, follows, db = 0, isElsewhere = false }: TerminalTab): string {
+    return JSON.stringify([connectionId, follows, db, isElsewhere])
   }
 
   /** Without the focus the hint beside the tabs goes, and the button moves away under the pointer. */
@@ -132,7 +133,7 @@
     <div class={['beside', { answered: answers !== undefined }]}>
       <div class="panes">
         {#if active === undefined}{@render none()}{/if}
-        {#each terminals.tabs as tab (tab.tabId)}
+        {#each terminals.tabs.filter(({ tabId }) => terminals.wasShown(tabId)) as tab (tab.tabId)}
           <!-- Loaded with the first terminal: xterm is a quarter of all scripts, and the page is there sooner without it. -->
           {#await loadPane() then { default: TerminalPane }}
             <TerminalPane {tab} active={tab.tabId === terminals.activeId} />

@@ -3,7 +3,7 @@ import type { Layout } from '../../app/layout.svelte.ts'
 import type { Connections } from '../connect/connections.svelte.ts'
 import type { Terminals } from './terminals.svelte.ts'
 
-/* The terminal below the keys is in their database and group, unless the user has chosen another tab or run SELECT while they are shown. */
+/* The terminal below the keys is in their database and group, unless the user has chosen another tab or run SELECT or CONNECT while they are shown. */
 
 interface Parts {
   readonly connections: Connections
@@ -37,7 +37,11 @@ export function showTerminalOfKeys({ connections, terminals }: Parts): void {
   if (selected === undefined || !terminals.hasTabFor(selected.connectionId) || terminals.activeId === settledId) return
   const { db, group } = connections.addressOf(selected.connectionId).keyspace
   const fitting = terminals.tabs.filter(
-    (tab) => tab.connectionId === selected.connectionId && tab.follows === group && (tab.db ?? selected.db ?? 0) === db,
+    (tab) =>
+      tab.connectionId === selected.connectionId &&
+      tab.follows === group &&
+      !tab.isElsewhere &&
+      (tab.db ?? selected.db ?? 0) === db,
   )
   const wasClosed = settledId !== undefined && terminals.tabs.every(({ tabId }) => tabId !== settledId)
   if (fitting.length === 0 && !wasClosed) terminals.open(selected, undefined, group, db)

@@ -2,7 +2,7 @@ import { createContext } from 'svelte'
 import { SvelteMap } from 'svelte/reactivity'
 import type { Bridge } from '../../bridge.ts'
 import type { Result } from '../../../src-main/contract/errors.ts'
-import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
+import type { ConnectionInfo, TerminalState } from '../../../src-main/contract/model.ts'
 import { displayAddress } from '../../../src-main/shared/address.ts'
 import type { Message } from '../../../src-main/shared/message.ts'
 import type { LanguageTag } from '../../i18n/language.svelte.ts'
@@ -28,6 +28,8 @@ export interface TerminalTab {
   readonly follows: string | undefined
   /** The database that its session is in, and that the next one begins in. Before the first, undefined stands for the connection's. */
   readonly db?: number | undefined
+  /** The user has typed `connect` in its session. */
+  readonly isElsewhere?: boolean | undefined
   /** The session's id while it is running. */
   readonly terminalId: string | undefined
   /** Why the session has ended. */
@@ -59,7 +61,7 @@ export class Terminals {
   constructor(bridge: Bridge) {
     this.#bridge = bridge
     bridge.on('terminal.output', ({ terminalId, data }) => this.#wires.output(terminalId, data))
-    bridge.on('terminal.state', ({ terminalId, state }) => this.#noteDatabase(terminalId, state.db))
+    bridge.on('terminal.state', ({ terminalId, state }) => this.#notePlace(terminalId, state))
     bridge.on('terminal.closed', ({ terminalId, reason }) => this.#ended(terminalId, reason))
     // The services end a page's sessions with its link, and can't say so then.
     bridge.onLink((status) => {
@@ -119,6 +121,11 @@ export class Terminals {
 
   focus(): void {
     this.focusRequests += 1
+  }
+
+  /** A restored tab gets its screen and session only then: many at once would hold the page up. */
+  wasShown(tabId: number): boolean {
+    return this.#recentIds.includes(tabId)
   }
 
   hasTabFor(connectionId: string): boolean {
@@ -204,9 +211,10 @@ export class Terminals {
     this.#recentIds = this.#recentIds.filter((each) => each !== tabId)
   }
 
-  #noteDatabase(terminalId: string, db: number): void {
+  #notePlace(terminalId: string, { db, isElsewhere }: TerminalState): void {
     const tab = this.tabs.find((each) => each.terminalId === terminalId)
-    if (tab !== undefined && tab.db !== db) this.#change(tab.tabId, { db })
+    if (tab !== undefined && (tab.db !== db || tab.isElsewhere !== isElsewhere))
+      this.#change(tab.tabId, { db, isElsewhere })
   }
 
   #ended(terminalId: string, reason: Message): void {

@@ -100,6 +100,7 @@ describe('a terminal session', () => {
       address: { host: AT, port: 1 },
       db: 0,
       isConnected: true,
+      isElsewhere: false,
       mode: 'json',
       target: 'masters',
       progress: undefined,
