@@ -166,6 +166,7 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await page.waitForTimeout(300)
     await press('Control+Shift+V')
     await isAsked()
+    await picturesOf(page, 'terminal-paste')
     await press('Enter')
     expect(await server.call('exists', 'kept', 'cfg')).toBe(2)
   })
