@@ -39,7 +39,9 @@ export class SessionState {
   /** A SELECT has not run because its transaction was lost or redirected, so later lines may be meant for either database. */
   isSelectLost = false
   private dbBeforeMulti = 0
-  private hasQueuedSelect = false
+  private queuedCount = 0
+  /** With their places in the reply to EXEC. */
+  private queuedSelects: { readonly at: number; readonly db: number }[] = []
   private wasRedirected = false
 
   constructor(format: ReplyFormat, wantedDb = 0) {
@@ -50,6 +52,10 @@ export class SessionState {
   /** Whether the user is between MULTI and EXEC, whatever has become of the connection. */
   get meansTransaction(): boolean {
     return this.inTransaction || this.missing === 'multi'
+  }
+
+  private get hasQueuedSelect(): boolean {
+    return this.queuedSelects.length > 0
   }
 
   /** Sets the format or the target that the user prefers from now on. */
@@ -100,6 +106,7 @@ export class SessionState {
     this.wasRedirected ||= failed && isRedirect(reply.message)
     if (failed) this.noteWithheld(args)
     else if (loginOf(args) !== undefined) this.isLoginLost = false
+    if (this.inTransaction && !failed) this.queuedCount++
     switch (asciiLower(args[0]!)) {
       case 'select':
         if (args.length === 2 && !failed) this.select(Number.parseInt(args[1]!, 10) || 0)
@@ -117,6 +124,7 @@ export class SessionState {
         if (args.length !== 1 || !this.inTransaction) return
         this.isSelectLost ||= failed && this.wasRedirected && this.hasQueuedSelect
         this.end(failed || reply.type === 'nil')
+        if (reply.type === 'array') this.keepSelected(reply.items)
         return
       case 'discard':
         if (args.length === 1 && !failed) this.end(true)
@@ -130,12 +138,21 @@ export class SessionState {
 
   private select(db: number): void {
     this.db = this.wantedDb = db
-    if (this.inTransaction) this.hasQueuedSelect = true
+    if (this.inTransaction) this.queuedSelects.push({ at: this.queuedCount - 1, db })
     else this.isSelectLost = false
   }
 
+  /** A queued SELECT can fail although the transaction runs. */
+  private keepSelected(replies: readonly RespValue[]): void {
+    if (!this.hasQueuedSelect) return
+    const selected = this.queuedSelects.findLast(({ at }) => replies[at]?.type !== 'error')
+    this.db = this.wantedDb = selected?.db ?? this.dbBeforeMulti
+  }
+
   private begin(): void {
-    this.hasQueuedSelect = this.wasRedirected = false
+    this.queuedCount = 0
+    this.queuedSelects = []
+    this.wasRedirected = false
     this.inTransaction = this.isJustBegun = true
     this.dbBeforeMulti = this.db
   }

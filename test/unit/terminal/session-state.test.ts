@@ -20,6 +20,12 @@ describe('the database of the prompt', () => {
     expect(after(['select 3', OK], ['select 99', ERROR])).toMatchObject({ db: 3, wantedDb: 3 })
   })
 
+  it('is not one that the server refused within a transaction', () => {
+    const queued = ['multi', 'get a', 'select 3', 'select 20'].map((line) => [line, OK] as const)
+    expect(after(...queued, ['exec', { type: 'array', items: [NIL, OK, ERROR] }]).db).toBe(3)
+    expect(after(...queued, ['exec', { type: 'array', items: [NIL, ERROR, ERROR] }]).db).toBe(0)
+  })
+
   it('stays with a transaction that ran', () => {
     expect(after(['multi', OK], ['select 3', OK], ['exec', ARRAY])).toMatchObject({
       db: 3,
