@@ -84,7 +84,14 @@ const edit = v.variant('kind', [
   v.object({ kind: v.literal('moveGroup'), group: name, id: lastReadId, seenId: entryId }),
   v.object({ kind: v.literal('destroyGroup'), group: name, seenPendingCount: count }),
   v.object({ kind: v.literal('removeConsumer'), group: name, consumer: name }),
-  v.object({ kind: v.literal('claim'), group: name, id: entryId, seenIdleMs: count, consumer: name }),
+  v.object({
+    kind: v.literal('claim'),
+    group: name,
+    id: entryId,
+    seenIdleMs: count,
+    seenConsumer: v.optional(name),
+    consumer: name,
+  }),
   v.object({
     kind: v.literal('trim'),
     by: v.picklist(['MAXLEN', 'MINID']),

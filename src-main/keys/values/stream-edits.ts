@@ -51,14 +51,20 @@ function acknowledge(
 ): Promise<EditOutcome> {
   const writes = [['XACK', line.key, group, id]]
   if (seenConsumer === undefined) return writeOnce(line, writes, doneIfCounted)
-  const isStillTheirs = replyIs(['XPENDING', line.key, group, id, id, '1', bytesFromExact(seenConsumer)], id, 'changed')
+  const isStillTheirs = replyIs(['XPENDING', line.key, group, id, id, '1', ...ownerFilter(seenConsumer)], id, 'changed')
   return writeChecked(line, { checks: [hasType(line.key, 'stream'), isStillTheirs], writes })
+}
+
+/** The last argument of XPENDING. An entry that XNACK has released has no consumer. */
+function ownerFilter(seenConsumer = ''): Bytes[] {
+  const consumer = bytesFromExact(seenConsumer)
+  return consumer === '' ? [] : [consumer]
 }
 
 async function claim(
   line: KeyLine,
   group: Bytes,
-  { id, consumer, seenIdleMs }: Extract<StreamEdit, { kind: 'claim' }>,
+  { id, consumer, seenIdleMs, seenConsumer }: Extract<StreamEdit, { kind: 'claim' }>,
 ): Promise<EditOutcome> {
   const [{ key }, idleMs] = [line, String(seenIdleMs)]
   const outcome = await writeChecked(line, {
@@ -66,7 +72,7 @@ async function claim(
     checks: [
       hasType(key, 'stream'),
       replyIs(['XRANGE', key, id, id], id, 'gone'),
-      replyIs(['XPENDING', key, group, 'IDLE', idleMs, id, id, '1'], id, 'changed'),
+      replyIs(['XPENDING', key, group, 'IDLE', idleMs, id, id, '1', ...ownerFilter(seenConsumer)], id, 'changed'),
     ],
     writes: [['XCLAIM', key, group, bytesFromExact(consumer), idleMs, id, 'JUSTID']],
   })

@@ -145,6 +145,7 @@ export type StreamEdit =
       readonly group: string
       readonly id: string
       readonly seenIdleMs: number
+      readonly seenConsumer?: string | undefined
       readonly consumer: string
     }
   /** By length, it deletes no more entries than it would have at the length that was seen. */

@@ -356,8 +356,9 @@ it.skipIf(isKindMissing('redis-8.8', 'a released entry'))(
       'XNACK a g FAIL IDS 1 1-1',
     ])
       await node.call(...line.split(' '))
-    const [{ id, idleMs }] = (await lab.page.value('values.group', { connectionId, key: 'a', group: 'g' })).pending
-    const edit = { kind: 'claim', group: 'g', id, seenIdleMs: idleMs, consumer: 'next' }
+    const [{ id, idleMs, consumer }] = (await lab.page.value('values.group', { connectionId, key: 'a', group: 'g' }))
+      .pending
+    const edit = { kind: 'claim', group: 'g', id, seenIdleMs: idleMs, seenConsumer: consumer, consumer: 'next' }
     expect(await lab.page.value('values.edit', { connectionId, key: 'a', edit })).toBe('done')
     expect((await node.call('xpending', 'a', 'g', '-', '+', 1))[0][1]).toBe('next')
   },

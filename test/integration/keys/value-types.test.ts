@@ -218,6 +218,8 @@ for (const kind of ['redis-6.2', 'valkey-9'] as const)
           await pending(),
         ]).toEqual(['changed', 'done', 'changed', 'gone', 'done', ['1-0 two', '2-0 one']])
         expect(await edit({ kind: 'acknowledge', id: '1-0', seenConsumer: 'one' })).toBe('changed')
+        const claim = { kind: 'claim', id: '1-0', consumer: 'three', seenIdleMs: 0, seenConsumer: 'one' }
+        expect(await edit(claim)).toBe('changed')
         expect(await edit({ kind: 'destroyGroup', seenPendingCount: 1 })).toBe('changed')
         expect(await edit({ kind: 'moveGroup', id: '1', seenId: '0-0' })).toBe('changed')
         await expect(edit({ kind: 'moveGroup', id: '99', seenId: '2-0' })).rejects.toThrow('skip future ones')

@@ -113,7 +113,7 @@
                 subject={id}
                 {isReadOnly}
                 testId="pending-claim"
-                onuse={() => onask({ kind: 'claim', group, id, seenIdleMs: idleMs })}
+                onuse={() => onask({ kind: 'claim', group, id, seenIdleMs: idleMs, seenConsumer: consumer })}
               /><RowTool
                 icon="check"
                 label={words.streams.acknowledge.action}

@@ -7,7 +7,13 @@
     | { readonly kind: 'moveGroup'; readonly group: string }
     | { readonly kind: 'destroyGroup'; readonly group: string }
     | { readonly kind: 'removeConsumer'; readonly group: string; readonly consumer: string }
-    | { readonly kind: 'claim'; readonly group: string; readonly id: string; readonly seenIdleMs: number }
+    | {
+        readonly kind: 'claim'
+        readonly group: string
+        readonly id: string
+        readonly seenIdleMs: number
+        readonly seenConsumer: string
+      }
 </script>
 
 <script lang="ts">
