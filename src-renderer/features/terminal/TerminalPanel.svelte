@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { tick } from 'svelte'
   import EmptyState from '../../ui/EmptyState.svelte'
   import Icon from '../../ui/Icon.svelte'
   import { nextTask } from '../../ui/next-task.ts'
@@ -42,16 +43,14 @@
     return app.connections.list.some((each) => each.connectionId === connectionId && each.environment === 'production')
   }
 
-  /** The terminal that is shown then gets the focus only if it writes to the same keys. */
-  function close(tab: TerminalTab) {
-    const [wasActive, keyspace] = [tab.tabId === terminals.activeId, keyspaceOf(tab)]
-    terminals.close(tab.tabId)
+  /** The terminal that is shown then may write elsewhere, so only its tab gets the focus. */
+  async function close({ tabId }: TerminalTab) {
+    const wasActive = tabId === terminals.activeId
+    terminals.close(tabId)
     if (wasActive) terminals.showFor(connection?.connectionId)
-    if (active !== undefined && keyspaceOf(active) === keyspace) terminals.focus()
-  }
-
-  function keyspaceOf({ connectionId, follows, db = 0, isElsewhere = false }: TerminalTab): string {
-    return JSON.stringify([connectionId, follows, db, isElsewhere])
+    await tick()
+    if (document.activeElement === document.body)
+      document.querySelector<HTMLElement>('[data-terminal-tab=active]')?.focus()
   }
 
   /** Without the focus the hint beside the tabs goes, and the button moves away under the pointer. */

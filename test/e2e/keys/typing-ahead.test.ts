@@ -410,6 +410,7 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await press('Control+Enter')
     release()
     await has('cold', 'hello world')
+    await page.locator('[data-testid=commands-run]:enabled').waitFor(WAIT)
     await page.keyboard.type('\nDEL cold\nPING')
     await press('Shift+Home', 'Control+Shift+Enter')
     await page.getByTestId('commands-result').getByText('PONG').waitFor(WAIT)
@@ -461,6 +462,9 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
 
   it('gets a new terminal after closing the last of a connection, and not that of production', async () => {
     const others = page.locator('.tab-item').filter({ hasNotText: 'shop' })
+    await press('Control+Backquote')
+    await page.locator('.tab-item.active .close').click()
+    expect(await page.locator('.xterm :focus').count()).toBe(0)
     while ((await others.count()) > 0) await others.first().locator('.close').click()
     expect(await page.locator('[data-terminal-tab=active]').count()).toBe(0)
     await picturesOf(page, 'terminal-none')
