@@ -48,7 +48,7 @@ export class LastUse {
   #keptOf(connection: ConnectionInfo): KeptConnection | undefined {
     const { connectionId, name, profileId, sandboxId, host, port, username, environment, color, readOnly, tls, via } =
       connection
-    const kept = { connectionId, name }
+    const kept = { connectionId, name, keyspace: this.#connections.chosenFor(connectionId) }
     const ownName = name === `${host}:${port}` ? {} : { name }
     if (profileId !== undefined) return { ...kept, profileId }
     if (sandboxId !== undefined)

@@ -1,3 +1,4 @@
+import type { Keyspace } from '../../src-main/contract/model.ts'
 import type { ConnectionDraft } from '../features/connect/connect-form.ts'
 import type { KeptTab, NodeTarget } from '../features/terminal/terminals.svelte.ts'
 import { recallData, remember } from './remembered.ts'
@@ -8,6 +9,8 @@ export interface KeptConnection {
   readonly connectionId: string
   readonly name: string
   readonly profileId?: string | undefined
+  /** What was chosen in Keys. */
+  readonly keyspace?: Keyspace | undefined
   readonly sandboxName?: string | undefined
   /** For one that was neither saved nor a sandbox's. It has no password. */
   readonly draft?: ConnectionDraft | undefined
@@ -114,6 +117,7 @@ function connectionOf(fields: Fields | undefined): KeptConnection | undefined {
     connectionId,
     name,
     profileId: textOf(fields['profileId']),
+    keyspace: keyspaceOf(fieldsOf(fields['keyspace'])),
     sandboxName: textOf(fields['sandboxName']),
     draft: fieldsOf(fields['draft']) as ConnectionDraft | undefined,
   }
@@ -133,6 +137,11 @@ function tabOf(fields: Fields | undefined): KeptTab | undefined {
     lines,
     isActive: fields['isActive'] === true,
   }
+}
+
+function keyspaceOf(fields: Fields | undefined): Keyspace | undefined {
+  const db = fields?.['db']
+  return typeof db === 'number' ? { db, group: textOf(fields?.['group']) } : undefined
 }
 
 function addressOf(value: unknown): NodeTarget | undefined {

@@ -76,6 +76,11 @@ export class Connections {
     }
   }
 
+  /** Undefined before the first choice. */
+  chosenFor(connectionId: string): Keyspace | undefined {
+    return this.#chosen.get(connectionId)
+  }
+
   choose({ connectionId, keyspace }: KeyspaceAddress): void {
     this.#chosen.set(connectionId, keyspace)
     keepInTab('keyspaces', [...this.#chosen])

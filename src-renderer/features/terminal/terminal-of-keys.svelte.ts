@@ -34,7 +34,7 @@ export function keepTerminalOfKeys(parts: Parts): void {
 
 export function showTerminalOfKeys({ connections, terminals }: Parts): void {
   const { selected } = connections
-  if (selected === undefined || !terminals.hasTabFor(selected.connectionId) || terminals.activeId === settledId) return
+  if (selected === undefined || terminals.activeId === settledId) return
   const { db, group } = connections.addressOf(selected.connectionId).keyspace
   const fitting = terminals.tabs.filter(
     (tab) =>
@@ -44,7 +44,9 @@ export function showTerminalOfKeys({ connections, terminals }: Parts): void {
       (tab.db ?? selected.db ?? 0) === db,
   )
   const wasClosed = settledId !== undefined && terminals.tabs.every(({ tabId }) => tabId !== settledId)
-  if (fitting.length === 0 && !wasClosed) terminals.open(selected, undefined, group, db)
+  // A connection gets its first terminal when it is selected.
+  if (fitting.length === 0 && !wasClosed && terminals.hasTabFor(selected.connectionId))
+    terminals.open(selected, undefined, group, db)
   else if (fitting.every(({ tabId }) => tabId !== terminals.activeId)) terminals.activeId = fitting.at(-1)?.tabId
   settledId = terminals.activeId
 }
