@@ -311,11 +311,7 @@ export class App {
     this.goingOn = true
     const results = await Promise.all(offered.map(async (kept) => ({ kept, result: await this.lastUse.reopen(kept) })))
     await Promise.all([this.sandboxes.refresh(), this.connections.refresh()])
-    for (const { kept, result } of results) {
-      if (!result.ok) this.notices.fail(result)
-      else if (result.value !== undefined && kept.keyspace !== undefined)
-        this.connections.choose({ connectionId: result.value, keyspace: kept.keyspace })
-    }
+    for (const { result } of results) if (!result.ok) this.notices.fail(result)
     const newIds = Object.fromEntries(
       results.map(({ kept, result }) => [kept.connectionId, result.ok ? result.value : undefined]),
     )

@@ -25,8 +25,17 @@ export class LastUse {
     return this.#connections.list.flatMap((connection) => this.#keptOf(connection) ?? [])
   }
 
-  /** Opens one of them. @returns the new connection's id */
-  async reopen({ profileId, sandboxName, draft }: KeptConnection): Promise<Result<string | undefined>> {
+  /** Opens one of them as it was. One that was read-only stays so, whatever was saved. @returns the new connection's id */
+  async reopen(kept: KeptConnection): Promise<Result<string | undefined>> {
+    const opened = await this.#open(kept)
+    if (!opened.ok || opened.value === undefined) return opened
+    const connectionId = opened.value
+    if (kept.keyspace !== undefined) this.#connections.choose({ connectionId, keyspace: kept.keyspace })
+    if (kept.readOnly !== true) return opened
+    return idIn(await this.#connections.update({ connectionId, readOnly: true }), () => connectionId)
+  }
+
+  async #open({ profileId, sandboxName, draft }: KeptConnection): Promise<Result<string | undefined>> {
     if (profileId !== undefined)
       return idIn(await this.#connections.openSaved(profileId), ({ connectionId }) => connectionId)
     const sandbox = this.#sandboxes.list.find(({ name }) => name === sandboxName)
@@ -48,7 +57,7 @@ export class LastUse {
   #keptOf(connection: ConnectionInfo): KeptConnection | undefined {
     const { connectionId, name, profileId, sandboxId, host, port, username, environment, color, readOnly, tls, via } =
       connection
-    const kept = { connectionId, name, keyspace: this.#connections.chosenFor(connectionId) }
+    const kept = { connectionId, name, readOnly, keyspace: this.#connections.chosenFor(connectionId) }
     const ownName = name === `${host}:${port}` ? {} : { name }
     if (profileId !== undefined) return { ...kept, profileId }
     if (sandboxId !== undefined)
@@ -57,14 +66,13 @@ export class LastUse {
         sandboxName: this.#sandboxes.list.find((sandbox) => sandbox.sandboxId === sandboxId)?.name ?? name,
       }
     if (via.tunnel !== undefined || via.mappedCount > 0) return undefined
-    const { db, group: sentinelGroup } = this.#connections.addressOf(connectionId).keyspace
     return {
       ...kept,
       draft: {
         host,
         port,
-        db,
-        sentinelGroup,
+        db: connection.db,
+        sentinelGroup: connection.sentinel?.group,
         ...ownName,
         environment,
         readOnly,

@@ -9,6 +9,7 @@ export interface KeptConnection {
   readonly connectionId: string
   readonly name: string
   readonly profileId?: string | undefined
+  readonly readOnly?: boolean | undefined
   /** What was chosen in Keys. */
   readonly keyspace?: Keyspace | undefined
   readonly sandboxName?: string | undefined
@@ -117,6 +118,7 @@ function connectionOf(fields: Fields | undefined): KeptConnection | undefined {
     connectionId,
     name,
     profileId: textOf(fields['profileId']),
+    readOnly: fields['readOnly'] === true || undefined,
     keyspace: keyspaceOf(fieldsOf(fields['keyspace'])),
     sandboxName: textOf(fields['sandboxName']),
     draft: fieldsOf(fields['draft']) as ConnectionDraft | undefined,

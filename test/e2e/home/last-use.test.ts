@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { CHROMIUM } from '../../tools/support/browser.ts'
+import { CHROMIUM, terminalText } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { startNodes, stopNodes } from '../../tools/support/redis-nodes.ts'
 import { until } from '../../tools/support/until.ts'
@@ -9,7 +9,7 @@ import { connectTo, Workbench } from '../workbench.ts'
 const LOOK = { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' } as const
 
 it.skipIf(isMissing(CHROMIUM, 'the next start'))(
-  'opens a saved connection again in the database that was chosen',
+  'opens a saved connection again as it was: read-only, and in the database that was chosen',
   async () => {
     const [server] = await startNodes('redis-server', 1, ['--save', ''])
     onTestFinished(() => stopNodes([server]))
@@ -19,6 +19,8 @@ it.skipIf(isMissing(CHROMIUM, 'the next start'))(
     await connectTo(first, server.port, 'shop')
     await first.getByTestId('tab-keys').click()
     await first.getByTestId('keys-database').selectOption('3')
+    await first.getByTestId('read-only-switch').click()
+    await first.locator('[data-testid=read-only-switch][aria-pressed=true]').waitFor(WAIT)
     await first.goto('about:blank')
 
     // Another browser ends the connection, as the end of the app would. The port stays, and with it what the page has stored.
@@ -32,8 +34,12 @@ it.skipIf(isMissing(CHROMIUM, 'the next start'))(
     await next.getByTestId('keys-database').waitFor(WAIT)
     await next.keyboard.press('Control+Backquote')
     await next.keyboard.type('set resumed 1\n')
-    const keyspace = await until('it is written', async () => /db\d+/.exec(await server.text('info', 'keyspace'))?.[0])
-    expect([keyspace, await next.getByTestId('keys-database').inputValue()]).toEqual(['db3', '3'])
+    const screen = await until('it has answered', async () => {
+      const shown = await terminalText(next)
+      return /resumed 1\n./.test(shown) && shown
+    })
+    expect(screen).toMatch(/\[3\]> set resumed 1\n.*read-only/i)
+    expect(await next.getByTestId('keys-database').inputValue()).toBe('3')
   },
   120_000,
 )
