@@ -1,10 +1,10 @@
+import { Redis } from 'ioredis'
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { CHROMIUM, terminalText } from '../../tools/support/browser.ts'
-import { freePorts } from '../../tools/support/free-ports.ts'
-import { isMissing } from '../../tools/support/program.ts'
-import { startNode, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
-import { startSentinel, startSentinels, type TestSentinel } from '../../tools/support/sentinel.ts'
+import { freePortRow } from '../../tools/support/free-ports.ts'
+import { isMissing, slotscope } from '../../tools/support/program.ts'
+import { startNodes, stopNodes } from '../../tools/support/redis-nodes.ts'
 import { IS_FULL } from '../../tools/support/tier.ts'
 import { picturesOf } from '../pictures-of.ts'
 import { until, WAIT } from '../waiting.ts'
@@ -19,33 +19,25 @@ const STEP_MS = 60_000
 describe.skipIf(missing)('things to try with replicas and sentinels', () => {
   let workbench: Workbench
   let page: Page
-  let nodes: TestNode[] = []
-  let sentinels: TestSentinel[] = []
+  let nodes: Redis[] = []
+  const textOf = async (node: Redis, name: string, ...args: string[]) => String(await node.call(name, ...args))
 
   beforeAll(async () => {
-    const ports = await freePorts(3)
-    const settings = ['--save', '', '--repl-diskless-sync-delay', '0']
-    nodes = await Promise.all(
-      ports.map((port, index) =>
-        startNode('redis-server', port, index === 0 ? settings : [...settings, '--replicaof', `127.0.0.1 ${ports[0]}`]),
-      ),
-    )
-    for (const node of nodes.slice(1))
-      await until(
-        'it follows',
-        async () => (await node.text('info', 'replication')).includes('master_link_status:up'),
-        30_000,
-      )
-    sentinels = await startSentinels(ports[0]!)
+    const firstPort = await freePortRow(6)
     workbench = await Workbench.open()
     page = (await workbench.visit({ width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' })).page
-    await connectTo(page, ports[0]!)
-    await page.getByTestId('watched-by').waitFor({ timeout: 20_000 })
+    await page.getByRole('button', { name: 'Sandbox options' }).click()
+    const dialog = page.getByTestId('start-dialog')
+    await dialog.locator('input[name=mode][value=sentinel]').click()
+    await dialog.locator('input[name=engine][value=redis-server]').click()
+    await dialog.getByLabel('First port').fill(String(firstPort))
+    await page.getByTestId('start-dialog-submit').click()
+    await dialog.waitFor({ state: 'detached', timeout: 60_000 })
+    nodes = [0, 1, 2].map((at) => new Redis(firstPort + at).on('error', () => undefined))
   }, 120_000)
   afterAll(async () => {
+    for (const node of nodes) node.disconnect()
     await workbench?.close()
-    await Promise.all(sentinels.map((sentinel) => sentinel.stop()))
-    await stopNodes(nodes)
   })
 
   const trial = () => page.getByTestId('trial')
@@ -102,12 +94,12 @@ describe.skipIf(missing)('things to try with replicas and sentinels', () => {
       for (const node of nodes.slice(1))
         await until(
           'it follows again',
-          async () => (await node.text('info', 'replication')).includes('master_link_status:up'),
+          async () => (await textOf(node, 'info', 'replication')).includes('master_link_status:up'),
           30_000,
         )
-      expect(await nodes[0]!.text('config', 'get', 'requirepass')).toBe('requirepass,')
-      expect(await nodes[0]!.text('config', 'get', 'repl-backlog-size')).toBe('repl-backlog-size,1048576')
-      for (const node of nodes) expect(await node.text('config', 'get', 'masterauth')).toBe('masterauth,')
+      expect(await textOf(nodes[0]!, 'config', 'get', 'requirepass')).toBe('requirepass,')
+      expect(await textOf(nodes[0]!, 'config', 'get', 'repl-backlog-size')).toBe('repl-backlog-size,1048576')
+      for (const node of nodes) expect(await textOf(node, 'config', 'get', 'masterauth')).toBe('masterauth,')
     },
     400_000,
   )
@@ -116,16 +108,12 @@ describe.skipIf(missing)('things to try with replicas and sentinels', () => {
     await carryOut('quorum', async (count) => {
       if (count === 3) await picturesOf(page, 'trial-quorum')
       if (count !== 4) return
-      const gone = sentinels.filter(({ process }) => process.child.exitCode !== null)
-      expect(gone).toHaveLength(2)
-      sentinels = [
-        ...sentinels.filter((one) => !gone.includes(one)),
-        ...gone.map(({ port }) =>
-          startSentinel(port, nodes[0]!.port, { name: 'mymaster', quorum: 2, downAfterMs: 1000 }),
-        ),
-      ]
+      const commands = [...(await trial().innerText()).matchAll(/slotscope (sandbox\s+fault\s+\S+\s+restart\s+\d+)/g)]
+      expect(commands).toHaveLength(2)
+      const env = { SLOTSCOPE_HOME: workbench.home }
+      for (const [, words] of commands) expect((await slotscope(words.split(/\s+/), { env })).code).toBe(0)
     })
-    expect(await nodes[0]!.text('role')).toMatch(/^master/)
+    expect(await textOf(nodes[0]!, 'role')).toMatch(/^master/)
     await leave()
   }, 400_000)
 
@@ -133,9 +121,19 @@ describe.skipIf(missing)('things to try with replicas and sentinels', () => {
     await carryOut('failover')
     await picturesOf(page, 'trial-failover')
     expect(
-      (await Promise.all(nodes.map((node) => node.text('role')))).map((role) => role.slice(0, 6)).toSorted(),
+      (await Promise.all(nodes.map((node) => textOf(node, 'role')))).map((role) => role.slice(0, 6)).toSorted(),
     ).toEqual(['master', 'slave,', 'slave,'])
   }, 400_000)
+
+  it('are not offered for servers that are no sandbox of the app', async () => {
+    const [primary, replica] = await startNodes('redis-server', 2, ['--save', ''])
+    onTestFinished(() => stopNodes([primary, replica]))
+    await replica.call('replicaof', '127.0.0.1', primary.port)
+    await connectTo(page, primary.port)
+    await page.getByTestId('topology').getByText(`127.0.0.1:${replica.port}`).first().waitFor(WAIT)
+    await page.getByTestId('topology').getByText('in sync').first().waitFor(WAIT)
+    expect(await page.getByTestId('trials').count()).toBe(0)
+  }, 120_000)
 
   it('complained of nothing', () => expect(workbench.problems).toEqual([]))
 })

@@ -5,8 +5,7 @@ export const trialsEn = {
     heading: 'Try it',
     offer: 'Try what replicas and sentinels do',
     lead: 'Each takes a minute. You type real commands, and the page notices what happens.',
-    notHere:
-      'These break things on purpose. To try them, connect to a test deployment, writable and not marked as production.',
+    notHere: 'These break things on purpose. To try them, make this connection writable.',
     noScene: 'This needs a replica that follows its primary.',
     progress: (done: number, all: number) => `${done} of ${all}`,
     type: 'Type it for me',
@@ -84,7 +83,7 @@ export const trialsEn = {
       stopSentinel: 'Stop this sentinel.',
       hangAlone: 'Now make the primary hang.',
       awaitRecovery: 'Nobody replaces it, until it answers again by itself.',
-      startSentinels: 'Start the sentinels again, the way you started them before.',
+      startSentinels: 'Start the sentinels again, from a shell.',
     },
   },
 }

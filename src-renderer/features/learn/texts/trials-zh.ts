@@ -8,7 +8,7 @@ export const trialsZh: Wording<typeof trialsEn> = {
     heading: '动手试试',
     offer: '动手试试副本和哨兵',
     lead: '每项约一分钟。输入的是真实命令，页面会注意到发生了什么。',
-    notHere: '这些尝试会故意制造故障。请连接到可写、且未标记为生产环境的测试部署再试。',
+    notHere: '这些尝试会故意制造故障。请先把此连接设为可写。',
     noScene: '这需要一个正在跟随主节点的副本。',
     progress: (done, all) => `${done} / ${all}`,
     type: '替我输入',
@@ -85,7 +85,7 @@ export const trialsZh: Wording<typeof trialsEn> = {
       stopSentinel: '停止这个哨兵。',
       hangAlone: '现在让主节点失去响应。',
       awaitRecovery: '没有谁替换它，直到它自己恢复响应。',
-      startSentinels: '用原来的方式重新启动这些哨兵。',
+      startSentinels: '在命令行中重新启动这些哨兵。',
     },
   },
 }

@@ -34,7 +34,9 @@
       .join(),
   )
   let nodes = $state.raw<readonly NodeLabel[]>([])
-  let choice = $state.raw<'primaries' | 'all' | readonly string[]>('primaries')
+  // The groups of a sentinel may belong to different applications.
+  const groupCount = untrack(() => topologies.of(connection.connectionId)?.sentinelGroups?.length ?? 0)
+  let choice = $state.raw<'primaries' | 'all' | readonly string[]>(groupCount > 1 ? [] : 'primaries')
   const chosen = $derived(
     nodes.filter(({ nodeId, role }) =>
       choice === 'primaries' ? role === 'primary' : choice === 'all' || choice.includes(nodeId),

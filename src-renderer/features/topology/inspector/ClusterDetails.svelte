@@ -175,7 +175,7 @@
   {:else if checked?.result.ok}
     <CheckReport report={checked.result.value} atMs={checked.atMs} outdated={checked.shape !== shapeOf(topology)} />
   {/if}
-  {#if !isCluster && connection.environment !== 'production'}<TrialList
+  {#if !isCluster && sandbox !== undefined && connection.environment !== 'production'}<TrialList
       topology={app.topology ?? topology}
       {connection}
     />{/if}

@@ -7,11 +7,11 @@
   import { getApp } from '../../../app/app-state.svelte.ts'
   import { openTrial } from '../../learn/trial-start.ts'
 
-  /** What can be tried with the replicas and sentinels of this connection. */
+  /** What can be tried with the replicas and sentinels of a sandbox. The steps put settings back to a sandbox's, not to what they were. */
   const { topology, connection }: { topology: Topology; connection: ConnectionInfo } = $props()
   const app = getApp()
   const text = $derived(app.messages.trials)
-  const isAllowed = $derived(!connection.readOnly && connection.environment !== 'production')
+  const isAllowed = $derived(!connection.readOnly)
   const current = $derived(app.trials.of(connection.connectionId))
   const offered = $derived(trialsFor(sceneIn(topology, connection)))
 </script>
