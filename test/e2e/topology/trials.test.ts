@@ -130,8 +130,12 @@ describe.skipIf(missing)('things to try with replicas and sentinels', () => {
     onTestFinished(() => stopNodes([primary, replica]))
     await replica.call('replicaof', '127.0.0.1', primary.port)
     await connectTo(page, primary.port)
-    await page.getByTestId('topology').getByText(`127.0.0.1:${replica.port}`).first().waitFor(WAIT)
-    await page.getByTestId('topology').getByText('in sync').first().waitFor(WAIT)
+    const inSync = new RegExp(`:${replica.port}[^]*replica · in sync`)
+    await until(
+      'its replica is in sync',
+      async () => inSync.test(await page.getByTestId('topology').innerText()),
+      STEP_MS,
+    )
     expect(await page.getByTestId('trials').count()).toBe(0)
   }, 120_000)
 
