@@ -93,9 +93,7 @@ export function keyCalls(context: ServiceContext): CallTable<keyof KeyAnswers> {
     'keys.note': async ({ searchId, added, removed }, { sessionId }) => {
       const search = searches.get(sessionId, searchId)
       if (removed !== undefined) search.delete(bytesFromExact(removed))
-      if (added === undefined) return null
-      search.add(bytesFromExact(added))
-      await search.tree.reveal(bytesFromExact(added))
+      if (added !== undefined) await search.review(bytesFromExact(added))
       return null
     },
     'keys.facts': ({ connectionId, keyspace, names }) =>

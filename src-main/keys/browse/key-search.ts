@@ -8,6 +8,7 @@ import { sendRouted } from '../../topology/connections/routed.ts'
 import { KeyWalk } from '../walk/key-walk.ts'
 import type { KeyFilter } from '../walk/walk-data.ts'
 import type { KeyListView, KeyMeasure } from './browse-data.ts'
+import { matchesFilter } from './key-match.ts'
 import { KeyRanking } from './key-ranking.ts'
 import { MAX_PATTERN_CHARS, shownRow } from './key-rows.ts'
 import { KeyTree, type TreeRow } from './key-tree.ts'
@@ -119,8 +120,11 @@ export class KeySearch {
     this.#ranking?.measureAll(this.tree.snapshot())
   }
 
-  add(key: Bytes): void {
+  /** For a key that the user has made or changed. One that is out of the search must not be selected and deleted with the rest. */
+  async review(key: Bytes): Promise<void> {
+    if (!(await matchesFilter(this.#cluster, this.#options.filter, key))) return this.delete(key)
     this.#note([key])
+    await this.tree.reveal(key)
   }
 
   delete(key: Bytes): void {
@@ -196,7 +200,7 @@ export class KeySearch {
     const key = nameOfPattern(bytesFromExact(pattern))
     if (pattern === '' || key === undefined || !this.#isByPatternOnly) return false
     const exists = await this.#exists(key)
-    if (exists === true) this.add(key)
+    if (exists === true) this.#note([key])
     // If the owner doesn't answer, the scan will say why.
     return exists !== undefined
   }
@@ -205,7 +209,7 @@ export class KeySearch {
   async #lookUpPatternAsName(): Promise<void> {
     const typed = bytesFromExact(this.#options.filter.pattern)
     if (nameOfPattern(typed) === typed || (await this.#exists(typed)) !== true) return
-    if (this.#isByPatternOnly) this.add(typed)
+    if (this.#isByPatternOnly) this.#note([typed])
     const only = exactText(patternOfName(typed))
     this.#exactName = { name: exactText(typed), pattern: only.length <= MAX_PATTERN_CHARS ? only : undefined }
   }

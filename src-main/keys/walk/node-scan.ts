@@ -144,7 +144,7 @@ export class NodeScan {
   }
 }
 
-function meetsExpiry(ttlMs: number, expiry: NonNullable<KeyFilter['expiry']>): boolean {
+export function meetsExpiry(ttlMs: number, expiry: NonNullable<KeyFilter['expiry']>): boolean {
   if (expiry === 'never') return ttlMs === -1
   return ttlMs >= 0 && (expiry === 'some' || ttlMs <= expiry * 1000)
 }

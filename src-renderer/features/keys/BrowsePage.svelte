@@ -98,7 +98,7 @@
           <ValuePanel
             {connection}
             {name}
-            onchanged={() => void results?.readFacts(true)}
+            onchanged={() => void results?.noteChanged(name)}
             onrenamed={(renamed) => replace(name, renamed)}
             onduplicated={(copy) => replace(undefined, copy)}
             ongone={() => replace(name, undefined)}

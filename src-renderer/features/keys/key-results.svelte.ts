@@ -207,6 +207,16 @@ export class KeyResults {
     return this.#change((searchId) => this.#around.bridge.call('keys.fold', { searchId, folder, isOpen }))
   }
 
+  /** A new expiry may have taken the key out of the search. */
+  async noteChanged(name: string): Promise<void> {
+    if (this.filter.expiry !== undefined) {
+      await this.note({ added: name })
+      await this.#unselectUnlisted()
+    }
+    await this.readFacts(true)
+  }
+
+  /** A key that is added is listed only if it matches the search. */
   note(change: { readonly added?: string; readonly removed?: string }): Promise<void> {
     if (change.removed !== undefined) this.selected.delete(change.removed)
     return this.#change((searchId) => this.#around.bridge.call('keys.note', { searchId, ...change }))

@@ -291,6 +291,38 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       expect([await present(), await client.get('picked')]).toEqual(['10000000', '1'])
     })
 
+    it('a key that was renamed, copied or kept out of the search is not deleted with all that it has found', async () => {
+      for (const at of [1, 2, 3, 4]) await client.set(`old-${at}`, 1, 'EX', 600)
+      const openRow = async (name: string) => {
+        await page.getByTestId('key-row').filter({ hasText: name }).click()
+        await shows('value-name', name)
+      }
+      await page.getByTestId('keys-pattern').fill('old-*')
+      await page.getByTestId('keys-expiry').selectOption('some')
+      for (const [action, name, to] of [
+        ['rename', 'old-1', 'kept-1'],
+        ['duplicate', 'old-2', 'saved-2'],
+      ]) {
+        await openRow(name)
+        await click(`value-${action}`)
+        await inDialog('name').fill(to)
+        await submit()
+        await shows('value-name', to)
+      }
+      await openRow('old-3')
+      await click('value-expiry')
+      await inDialog('unit').selectOption('never')
+      await submit()
+      await expect.poll(() => page.getByTestId('key-row').count(), WAIT).toBe(2)
+      await page.getByTestId('key-rows').press('Control+a')
+      await page.getByTestId('keys-selected').waitFor(WAIT)
+      await page.keyboard.press('Delete')
+      await submit()
+      const names = ['kept-1', 'old-2', 'saved-2', 'old-3', 'old-4']
+      expect(await Promise.all(names.map((name) => client.exists(name)))).toEqual([1, 0, 1, 1, 0])
+      await page.getByTestId('keys-expiry').selectOption({ index: 0 })
+    })
+
     it('a name that looks like a pattern is offered', async () => {
       await Promise.all([client.set('a[b]', 'this'), client.set('ab', 'other')])
       await page.getByTestId('keys-pattern').fill('a[b]')
