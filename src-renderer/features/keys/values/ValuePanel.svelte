@@ -54,7 +54,7 @@
 
   function onEdited(edit: Done, isGone: boolean) {
     // The list would take the news for that of the key that is open by now.
-    if (!isShown) return void ((isGone || 'to' in edit) && keys.outdate())
+    if (!isShown) return void ((isGone || 'to' in edit || edit.kind === 'expire') && keys.outdate())
     if (edit.kind === 'rename') onrenamed(edit.to)
     else if (edit.kind === 'duplicate') onduplicated(edit.to)
     else if (isGone && values.hasDraft(open.address)) keys.outdate()
