@@ -49,9 +49,13 @@ export function isJustAsked(): boolean {
   return isInRequest
 }
 
+export function focusedElement(): Element | null {
+  return document.activeElement?.shadowRoot?.activeElement ?? document.activeElement
+}
+
 /** Further keys then reach no field. */
 export function dropFocus(): void {
-  const focused = document.activeElement?.shadowRoot?.activeElement ?? document.activeElement
+  const focused = focusedElement()
   if (focused instanceof HTMLElement && isField(focused)) focused.blur()
 }
 

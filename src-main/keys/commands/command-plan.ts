@@ -6,12 +6,14 @@ import type { Message } from '../../shared/message.ts'
 import { unquotedParts } from '../../shared/quoting/inline.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { commandsMessages } from '../messages/commands.ts'
+import { cutBytes } from '../sizes/cut-bytes.ts'
 import type { Command } from '../values/key-line.ts'
 import type { LineProblem } from './command-data.ts'
 import { type CommandRouter, type ReadCommand, readWords } from './command-router.ts'
 import { readableCommand } from './readable.ts'
 
 const MAX_PROBLEMS = 100
+const SHOWN_SCRIPT_BYTES = 24
 const LINES_A_TURN = 2000
 /** They have no key, and do the same at any node. */
 const OF_ANY_NODE = /^(ping|echo|time|publish)$/
@@ -100,7 +102,7 @@ export class CommandPlan {
     const name = this.router.nameOf(args)
     const isNew = !this.#shownNames.has(name) && this.#shownNames.size < MAX_SHOWN_NAMES
     if (this.writeCount++ >= MAX_SHOWN_WRITES && !isNew) return
-    this.firstWrites.push(readableCommand(args))
+    this.firstWrites.push(readableCommand(name === 'eval' ? withShortScript(args) : args))
     this.#shownNames.add(name)
   }
 
@@ -117,6 +119,11 @@ export class CommandPlan {
   #refuse(line: number, problem: Message): void {
     if (this.problemCount++ < MAX_PROBLEMS) this.problems.push({ line, problem })
   }
+}
+
+/** Its keys and arguments have to fit in the line. */
+function withShortScript([name, script = '', ...rest]: Command): Command {
+  return [name!, script.length > SHOWN_SCRIPT_BYTES ? `${cutBytes(script, SHOWN_SCRIPT_BYTES)}...` : script, ...rest]
 }
 
 function mayReachOtherDatabases(name: Bytes, args: Command): boolean {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { focusedElement } from '../../ui/typed-line.ts'
   import Icon from '../../ui/Icon.svelte'
   import ShardBadge from '../../ui/ShardBadge.svelte'
   import { bestMatches } from './palette-match.ts'
@@ -30,9 +31,14 @@
     if (event.currentTarget.isConnected) onclose()
   }
 
+  /** The browser would not give the focus back into an editor's shadow root. */
+  const opener = focusedElement()
+
   /** Escape. The palette can be opened again at once. */
   function cancelled(event: Event) {
     event.preventDefault()
+    modal?.close()
+    if (opener instanceof HTMLElement) opener.focus({ preventScroll: true })
     onclose()
   }
 

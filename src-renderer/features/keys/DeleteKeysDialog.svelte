@@ -81,6 +81,10 @@
 </EditDialog>
 
 <style>
+  bdi {
+    white-space-collapse: preserve;
+  }
+
   ul {
     max-height: 200px;
     overflow-y: auto;

@@ -38,6 +38,10 @@
 {/if}
 
 <style>
+  bdi {
+    white-space-collapse: preserve;
+  }
+
   span {
     flex: none;
   }

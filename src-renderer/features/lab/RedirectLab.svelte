@@ -20,7 +20,12 @@
 
   function send(event: SubmitEvent) {
     event.preventDefault()
-    if (lab.command.trim() !== '') void lab.send(connectionId, lab.command)
+    const [id, { command }] = [connectionId, lab]
+    if (command.trim() === '') return
+    const run = () => void lab.send(id, command)
+    if (connection.environment !== 'production' || connection.readOnly) return run()
+    // The steps that follow could be taken for a simulation.
+    app.layout.confirm({ title: app.messages.commands.confirmTitle, lead: command, action: text.send, connection, run })
   }
 </script>
 

@@ -91,10 +91,11 @@ export function matchingRows<R>(
 ): readonly R[] {
   const lower = wanted.toLowerCase()
   const hasText = (row: R): boolean =>
-    columns.some(
-      (column) =>
-        (column.kind === 'exact' || column.kind === 'words') &&
-        (column.searchText ?? column.of)(row).toLowerCase().includes(lower),
+    columns.some((column) =>
+      column.kind === 'node'
+        ? formatAddress(column.of(row)).toLowerCase() === lower
+        : (column.kind === 'exact' || column.kind === 'words') &&
+          (column.searchText ?? column.of)(row).toLowerCase().includes(lower),
     )
   const hasNode = (row: R): boolean =>
     columns.some((column) =>

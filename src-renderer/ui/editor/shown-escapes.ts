@@ -47,17 +47,30 @@ const escapes = new MatchDecorator({
   },
 })
 
+/** A search can select a part of an escape, which must then be seen. */
+function withoutCut(all: DecorationSet, { state }: EditorView): DecorationSet {
+  const selected = state.selection.main
+  return all.update({
+    filterFrom: selected.from,
+    filterTo: selected.to,
+    filter: (from, to) => [selected.from, selected.to].every((end) => end <= from || to <= end),
+  })
+}
+
 /** Shows `\u4e2d` as its character. The text keeps the escape. */
 export const shownEscapes = ViewPlugin.fromClass(
   class {
     decorations: DecorationSet
+    #all: DecorationSet
 
     constructor(view: EditorView) {
-      this.decorations = escapes.createDeco(view)
+      this.#all = escapes.createDeco(view)
+      this.decorations = withoutCut(this.#all, view)
     }
 
     update(update: ViewUpdate): void {
-      this.decorations = escapes.updateDeco(update, this.decorations)
+      this.#all = escapes.updateDeco(update, this.#all)
+      this.decorations = withoutCut(this.#all, update.view)
     }
   },
   {

@@ -423,6 +423,18 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
       await picturesOf(page, 'sizes-without-scan')
     })
 
+    it('the redirect lab asks before it sends a command', async () => {
+      await page.getByTestId('tab-tools').click()
+      await click('lab-page-redirects')
+      await page.getByTestId('lab-command').fill('DEL large')
+      await click('lab-send')
+      await page.getByRole('dialog').getByText('DEL large').waitFor(WAIT)
+      await picturesOf(page, 'lab-production')
+      await page.keyboard.press('Escape')
+      expect(await shop.client.exists('large')).toBe(1)
+      await page.getByTestId('tab-keys').click()
+    })
+
     it('a read-only connection searches a whole value in the editor, which takes no typing', async () => {
       await shop.client.set('wide', JSON.stringify({ rows: Array(40_000).fill('filler'), last: 'needle' }))
       await click('read-only-switch')

@@ -205,6 +205,23 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await click('keys-page-browse')
   })
 
+  it('sees a match within an escape, and is back in the editor after leaving the palette', async () => {
+    await server.call('set', 'escaped', String.raw`{"title":"\u4e2d\u6587"}`)
+    await open('escaped')
+    await click('value-edit')
+    const draft = page.getByTestId('value-draft')
+    await draft.getByText('文').waitFor(WAIT)
+    await press('Control+f')
+    await page.keyboard.type('6587\n')
+    await expect.poll(() => draft.innerText(), WAIT).toContain(String.raw`中\u6587`)
+    await press('Escape', 'Control+Shift+K')
+    await page.getByTestId('palette').waitFor(WAIT)
+    await press('Escape')
+    await page.keyboard.type('7000')
+    await expect.poll(() => draft.innerText(), WAIT).toContain('中瀀')
+    await click('value-discard')
+  })
+
   it('edits no value that has changed since it was shown', async () => {
     const release = await reloadWithout('code-editor')
     await open('cfg')

@@ -272,6 +272,8 @@ for (const kind of variants(['redis-6.2', 'redis-8.8', 'valkey-9'], 'redis-6.2',
         expect((await check('return 1', { script: { keys: 'a b', args: '' } })).problemCount).toBe(1)
         expect((await check('return 1', { script: { keys: 'a', args: '"\\u4e2d"' } })).problemCount).toBe(1)
         expect((await check('return 1', { script: { keys: '{a}1, {a}2', args: '' } })).problemCount).toBe(1)
+        const long = await check(`return 1 --${'x'.repeat(500)}`, { script: { keys: 'a', args: 'v' } })
+        expect(long.firstWrites).toEqual([expect.stringMatching(/^EVAL .{20,40} 1 a v$/)])
         expect((await check('SET a "\\u4e2d"')).problemCount).toBe(1)
       })
 

@@ -84,6 +84,7 @@ describe('a table', () => {
   })
 
   it('is filtered by text and by node', () => {
+    expect(matchingRows(rows, columns, '127.0.0.1:2', '')).toEqual(matchingRows(rows, columns, '', '127.0.0.1:2'))
     expect([matchingRows(rows, columns, 'WEB', ''), matchingRows(rows, columns, 'web', '127.0.0.1:2')]).toEqual([
       [rows[0], rows[2]],
       [rows[2]],

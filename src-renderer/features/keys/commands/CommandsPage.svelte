@@ -274,7 +274,7 @@
     onconfirm={() => void send(draft.plan!)}
   >
     <ul class="mono text-small" aria-label={text.modes.commands} data-testid="commands-writes">
-      {#each plan.firstWrites as command, at (at)}<li class="truncate" title={command}>{command}</li>{/each}
+      {#each plan.firstWrites as command, at (at)}<li class="wrap-anywhere">{command}</li>{/each}
       {#if plan.writeCount > plan.firstWrites.length}<li>
           {text.moreWrites(formatCount(plan.writeCount - plan.firstWrites.length))}
         </li>{/if}

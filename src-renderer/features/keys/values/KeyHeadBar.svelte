@@ -155,6 +155,10 @@
 {/if}
 
 <style>
+  bdi {
+    white-space-collapse: preserve;
+  }
+
   .head {
     flex: none;
     padding-bottom: var(--space-2);
