@@ -80,12 +80,15 @@ export function recallLastUse(): Visit | undefined {
 
 /**
  * The same visit where connections were opened anew. What belongs to those that were not is left out, and so are terminals on a node:
- * the connection may lead to other servers by now.
+ * unless it is a sandbox, the connection may lead to other servers by now.
  */
 export function withNewIds(visit: Visit, newIds: Readonly<Record<string, string | undefined>>): Visit {
   const tabs = visit.tabs.flatMap((tab) => {
     const connectionId = newIds[tab.connectionId]
-    return connectionId === undefined || tab.node !== undefined ? [] : [{ ...tab, connectionId }]
+    const isSandbox = visit.connections.some(
+      (each) => each.connectionId === tab.connectionId && each.sandboxName !== undefined,
+    )
+    return connectionId === undefined || (tab.node !== undefined && !isSandbox) ? [] : [{ ...tab, connectionId }]
   })
   return { ...visit, connectionId: newIds[visit.connectionId ?? ''], tabs }
 }

@@ -50,6 +50,8 @@ export class CodeEditor implements KeyTaker {
     const extensions = [this.#lock.of([]), undone, extensionsOf(options, language.of([]))]
     const state = EditorState.create({ doc, extensions, ...(earlier && { selection: earlier.selection }) })
     this.#view = new EditorView({ state, root, parent: root })
+    // When the browser or a dialog gives the focus back, the selection is restored too late for the first key.
+    this.#view.contentDOM.addEventListener('focus', () => this.#view.focus())
     if (options.isJson === true) this.#addJson(language)
   }
 

@@ -37,7 +37,7 @@ describe.skipIf(isMissing(CHROMIUM, 'how the desktop app goes on after it ended'
       await until(
         'both terminals are there, the same in front',
         async () =>
-          (await page.locator('.xterm').count()) === 2 && (await terminalText(page)).endsWith(`127.0.0.1:${port}>`),
+          (await page.locator('.tab-item').count()) === 2 && (await terminalText(page)).endsWith(`127.0.0.1:${port}>`),
         30_000,
       )
       await type(page, 'get key:test:2')
