@@ -146,7 +146,7 @@
     title={text.bulk}
     onclick={({ currentTarget }) =>
       app.menu.open({
-        label: text.bulk,
+        label: results.selected.size > 0 ? text.bulkBeyondSelected : text.bulk,
         entries: jobEntries(app, connection, filter),
         at: below(currentTarget),
         opener: currentTarget,

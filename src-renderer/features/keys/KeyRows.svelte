@@ -61,6 +61,9 @@
     return cursor.row
   }
 
+  /** The key that the user has opened here, until a selection begins. Slotscope opens others itself, such as a copy. */
+  let chosenName: string | undefined
+
   function choose(index: number) {
     const row = results.rowAt(index)
     anchor = pointAt(index)
@@ -68,16 +71,17 @@
     if (row.kind === 'key') results.selected.clear()
     if (row.name === undefined) app.notices.fail({ code: 'REFUSED', message: app.messages.keys.tooLong })
     else if (row.kind === 'folder') void results.fold(row.name, !row.isOpen)
-    else app.keys.opened = row.name
+    else app.keys.opened = chosenName = row.name
   }
 
   function keyOf(row: RowName | undefined): string | undefined {
     return row?.kind === 'key' ? row.name : undefined
   }
 
-  /** As in a file manager, the highlighted key is the first of the selection, but only while it is in sight. */
+  /** As in a file manager, the key that was clicked is the first of the selection, but only while it is in sight. */
   function toggle(index: number) {
-    const [name, first] = [keyOf(results.rowAt(index)), app.keys.opened]
+    const [name, first] = [keyOf(results.rowAt(index)), chosenName === app.keys.opened ? chosenName : undefined]
+    chosenName = undefined
     const { selected } = results
     if (selected.size === 0 && first !== undefined && first !== name && isInSight(first)) selected.add(first)
     anchor = pointAt(index)
@@ -90,6 +94,9 @@
   }
 
   function selectUpTo(index: number) {
+    // With all rows loaded, an anchor that is not among them has left the list.
+    const hasAllRows = results.view?.rows.length === list.rowCount
+    if (anchor !== undefined && hasAllRows && results.indexOf(anchor) === undefined) anchor = results.rowAt(index)
     const from = anchor === undefined ? active : results.indexOf(anchor)
     const names = from === undefined ? undefined : results.namesBetween(from, index)
     pointAt(index)

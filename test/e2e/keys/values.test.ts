@@ -291,6 +291,27 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       expect([await present(), await client.get('picked')]).toEqual(['10000000', '1'])
     })
 
+    it('a copy does not join a selection by itself, and a range begins anew after a deletion', async () => {
+      for (const at of [1, 2, 3, 4]) await client.set(`own-${at}`, 1)
+      const row = (name: string) => page.getByTestId('key-row').filter({ has: page.getByText(name, { exact: true }) })
+      await page.getByTestId('keys-pattern').fill('own-*')
+      await page.keyboard.press('Enter')
+      await row('own-1').click()
+      await shows('value-name', 'own-1')
+      await click('value-duplicate')
+      await inDialog('name').fill('own-copy')
+      await submit()
+      await row('own-copy').waitFor(WAIT)
+      for (const name of ['own-1', 'own-2']) await row(name).click({ modifiers: ['Control'] })
+      await page.keyboard.press('Delete')
+      await submit()
+      await row('own-2').waitFor({ state: 'detached' })
+      for (const name of ['own-3', 'own-4']) await row(name).click({ modifiers: ['Shift'] })
+      await shows('keys-selected', '2')
+      await page.keyboard.press('Escape')
+      expect(await client.exists('own-copy')).toBe(1)
+    })
+
     it('a key that was renamed, copied or kept out of the search is not deleted with all that it has found', async () => {
       for (const at of [1, 2, 3, 4]) await client.set(`old-${at}`, 1, 'EX', 600)
       const openRow = async (name: string) => {

@@ -111,6 +111,7 @@ export const keysEn = {
       `Up to ${most} keys can be selected, without very long names. Bulk work takes any number by a pattern.`,
     newKey: 'New key',
     bulk: 'Work on all keys of this search',
+    bulkBeyondSelected: 'All keys found, not just the selected',
     counts: {
       scanning: (count: string) => `${keys(count)} so far`,
       paused: (count: string) => `${keys(count)} so far`,

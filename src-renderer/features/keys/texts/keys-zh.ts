@@ -93,6 +93,7 @@ export const keysZh: typeof keysEn = {
     tooManyToSelect: (most) => `最多可以选择 ${most} 个键，且名称不能过长。批量操作可以按模式处理任意数量的键。`,
     newKey: '新建键',
     bulk: '批量处理本次搜索的所有键',
+    bulkBeyondSelected: '找到的所有键，而不只是所选的键',
     counts: {
       scanning: (count) => `已找到 ${count} 个键`,
       paused: (count) => `已找到 ${count} 个键`,
