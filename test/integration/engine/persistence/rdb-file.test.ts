@@ -68,9 +68,9 @@ describe('saving and loading', () => {
     'keeps them in a cluster where it is %s: to its primary they are there until it deletes them',
     async (flags) => {
       const ours = await started(startOurs())
-      await ours.redis.set('brief', 'x', 'PX', 60)
-      await ours.redis.save()
-      await new Promise((resolve) => setTimeout(resolve, 80))
+      // In one write, so that the key can't expire before it is saved.
+      await ours.redis.pipeline().set('brief', 'x', 'PX', 500).save().exec()
+      await new Promise((resolve) => setTimeout(resolve, 520))
       const folder = folderWithFileOf(ours)
       const [own, primary] = ['a'.repeat(40), 'b'.repeat(40)]
       writeFileSync(

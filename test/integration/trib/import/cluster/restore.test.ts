@@ -63,8 +63,12 @@ describe.skipIf(isMissing)('a backup whose dumps the cluster cannot load', { tim
     const [source, target] = await Promise.all([clusterOf('redis-8.8', 3), clusterOf('valkey-9', 3)])
     await Promise.all(Array.from({ length: 300 }, (_, at) => source.nodes[0].call('hset', `{b}${at}`, 'a', 1)))
     const running = restored(source, target, '--throttle', '100')
-    await until('some have arrived', async () => (await target.keyTotal()) >= 100)
-    await target.nodes[0].call('del', ...(await target.nodes[0].call('keys', '{b}*')).slice(0, 60))
+    // Keys that are being built count in DBSIZE under other names.
+    const arrived = await until('some have arrived', async () => {
+      const names = await target.nodes[0].call('keys', '{b}*')
+      return names.length >= 100 && names
+    })
+    await target.nodes[0].call('del', ...arrived.slice(0, 60))
     expect((await running).stdout).not.toContain('[OK] Verified')
   })
 
