@@ -1,4 +1,5 @@
 import { GlobPattern } from '../../engine/commands/arguments/glob-pattern.ts'
+import { asciiLower } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import { bytesFromExact, exactText } from '../../shared/quoting/exact-text.ts'
@@ -15,6 +16,6 @@ export async function matchesFilter(cluster: ClusterConnections, filter: KeyFilt
   if (slots !== undefined && (keySlot(key) < slots[0] || keySlot(key) > slots[1])) return false
   if ((type ?? expiry) === undefined) return true
   const [facts] = await factsOfKeys(cluster, [exactText(key)])
-  if (type !== undefined && facts!.type?.toLowerCase() !== type.toLowerCase()) return false
+  if (type !== undefined && asciiLower(facts!.type ?? '') !== asciiLower(type)) return false
   return expiry === undefined || meetsExpiry(facts!.ttlMs ?? NaN, expiry)
 }
