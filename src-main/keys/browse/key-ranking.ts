@@ -4,21 +4,23 @@ import type { ClusterConnections } from '../../topology/connections/cluster-conn
 import type { ScanSpeed } from '../../topology/connections/connections-data.ts'
 import { sendRouted } from '../../topology/connections/routed.ts'
 import type { KeyMeasure, RankingProgress } from './browse-data.ts'
-import { compareNaturally } from './natural-order.ts'
+import { nameOfSortKey, naturalSortKey } from './natural-order.ts'
 import { type NamePortions, SortedNames } from './sorted-names.ts'
 
 const COMMANDS = { size: ['MEMORY', 'USAGE'], expiry: ['PTTL'] } as const
 const NEVER = Number.MAX_VALUE
 const UNKNOWN = Infinity
+const EMPTY = Number.MAX_SAFE_INTEGER
+const WEIGHT = Buffer.alloc(8)
 
 /** Keys by size, the largest first, or by expiry, the soonest first. Each appears when it has been measured, which is paced like a scan. */
 export class KeyRanking {
   readonly by: KeyMeasure
   readonly #cluster: ClusterConnections
   readonly #speed: () => ScanSpeed
-  /** The lowest comes first. */
+  /** The lowest comes first. None is negative. */
   readonly #weights = new Map<Bytes, number>()
-  readonly #names = new SortedNames((one, other) => this.#compare(one, other))
+  readonly #sortKeys = new SortedNames()
   /** In portions, the next one last. */
   readonly #waiting: NamePortions[number][] = []
   /** Those that were deleted while they waited. */
@@ -33,7 +35,7 @@ export class KeyRanking {
   }
 
   get size(): number {
-    return this.#names.size
+    return this.#sortKeys.size
   }
 
   get progress(): RankingProgress {
@@ -41,7 +43,8 @@ export class KeyRanking {
   }
 
   at(rank: number): Bytes | undefined {
-    return this.#names.at(rank)
+    const sortKey = this.#sortKeys.at(rank)
+    return sortKey === undefined ? undefined : nameOfSortKey(sortKey.slice(WEIGHT.length))
   }
 
   /** One portion. Keys that are here already take their new place. */
@@ -80,27 +83,29 @@ export class KeyRanking {
 
   /** A key that is gone counts as empty, and as one that never expires. */
   #weightOf(reply: RespValue, sentAtMs = 0): number {
-    if (reply.type !== 'integer') return reply.type === 'nil' ? 0 : UNKNOWN
-    if (this.by === 'size') return -Number(reply.value)
+    if (reply.type !== 'integer') return reply.type === 'nil' ? EMPTY : UNKNOWN
+    if (this.by === 'size') return EMPTY - Number(reply.value)
     return reply.value < 0n ? NEVER : sentAtMs + Number(reply.value)
   }
 
   #put(key: Bytes, weight: number): void {
     this.#remove(key)
     this.#weights.set(key, weight)
-    this.#names.add(key)
+    this.#sortKeys.add(sortKeyOf(key, weight))
     if (weight === UNKNOWN) this.#unknownCount++
   }
 
   #remove(key: Bytes): void {
-    if (!this.#weights.has(key)) return
-    if (this.#weights.get(key) === UNKNOWN) this.#unknownCount--
-    this.#names.delete(key)
+    const weight = this.#weights.get(key)
+    if (weight === undefined) return
+    if (weight === UNKNOWN) this.#unknownCount--
+    this.#sortKeys.delete(sortKeyOf(key, weight))
     this.#weights.delete(key)
   }
+}
 
-  #compare(one: Bytes, other: Bytes): number {
-    const [first, second] = [this.#weights.get(one)!, this.#weights.get(other)!]
-    return first === second ? compareNaturally(one, other) : first - second
-  }
+/** The bytes of doubles are in the order of their values, as long as none is negative. */
+function sortKeyOf(key: Bytes, weight: number): Bytes {
+  WEIGHT.writeDoubleBE(weight)
+  return WEIGHT.latin1Slice() + naturalSortKey(key)
 }

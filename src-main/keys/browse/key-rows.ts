@@ -6,7 +6,7 @@ import type { ClusterConnections } from '../../topology/connections/cluster-conn
 import type { FolderRow, KeyRow } from './browse-data.ts'
 import type { KeyTree, TreeRow } from './key-tree.ts'
 import { patternOfName } from './name-patterns.ts'
-import { compareNaturally } from './natural-order.ts'
+import { inNaturalOrder } from './natural-order.ts'
 
 const MAX_LABEL_CHARS = 200
 /** A call takes names of 65,536 characters, and a byte may need four. */
@@ -41,7 +41,7 @@ export function shownRow(
 export function shownNames(tree: KeyTree, most: number): string[] | null {
   if (tree.keyCount > most) return null
   const { keys } = tree
-  return keys.some(({ length }) => length > MAX_NAME_BYTES) ? null : keys.sort(compareNaturally).map(exactText)
+  return keys.some(({ length }) => length > MAX_NAME_BYTES) ? null : inNaturalOrder(keys).map(exactText)
 }
 
 function labelOf(part: Bytes): string {

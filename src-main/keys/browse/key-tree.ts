@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Bytes } from '../../shared/bytes.ts'
-import { compareNaturally } from './natural-order.ts'
+import { inNaturalOrder, nameOfSortKey, naturalSortKey } from './natural-order.ts'
 import { type NamePortions, SortedNames } from './sorted-names.ts'
 
 export interface TreeRow {
@@ -15,6 +15,7 @@ export interface TreeRow {
 
 interface OpenFolder {
   readonly prefix: Bytes
+  /** These two hold natural sort keys. */
   readonly folders: SortedNames
   readonly keys: SortedNames
   readonly opened: Map<Bytes, OpenFolder>
@@ -73,8 +74,8 @@ export class KeyTree {
     if (!this.#all.add(key)) return false
     const folder = this.#deepestOpen(key)
     const child = this.#folderIn(folder, key)
-    if (child === undefined) folder.keys.add(key)
-    else folder.folders.add(child)
+    if (child === undefined) folder.keys.add(naturalSortKey(key))
+    else folder.folders.add(naturalSortKey(child))
     return true
   }
 
@@ -83,9 +84,9 @@ export class KeyTree {
     if (!this.#all.delete(key)) return
     for (let folder: OpenFolder | undefined = this.#root; folder !== undefined;) {
       const child = this.#folderIn(folder, key)
-      if (child === undefined) return void folder.keys.delete(key)
+      if (child === undefined) return void folder.keys.delete(naturalSortKey(key))
       if (this.keyCountIn(child) === 0) {
-        folder.folders.delete(child)
+        folder.folders.delete(naturalSortKey(child))
         folder.opened.delete(child)
       }
       folder = folder.opened.get(child)
@@ -106,7 +107,7 @@ export class KeyTree {
       const prefix = this.#folderIn(parent, name)
       if (prefix === undefined || this.keyCountIn(prefix) === 0) return
       const folder = newFolder(prefix)
-      parent.folders.add(prefix)
+      parent.folders.add(naturalSortKey(prefix))
       parent.opened.set(prefix, folder)
       if (!(await this.#fill(folder))) return
     }
@@ -161,8 +162,8 @@ export class KeyTree {
       if (!key.startsWith(folder.prefix)) return undefined
       if (++count > NAMES_A_TURN) return last !== undefined && key.startsWith(last) ? last + BEYOND : key
       const child = this.#folderIn(folder, key)
-      if (child === undefined) folder.keys.add(key)
-      else if (child !== last) folder.folders.add(child)
+      if (child === undefined) folder.keys.add(naturalSortKey(key))
+      else if (child !== last) folder.folders.add(naturalSortKey(child))
       last = child
     }
     return undefined
@@ -170,12 +171,7 @@ export class KeyTree {
 }
 
 function newFolder(prefix: Bytes): OpenFolder {
-  return {
-    prefix,
-    folders: new SortedNames(compareNaturally),
-    keys: new SortedNames(compareNaturally),
-    opened: new Map(),
-  }
+  return { prefix, folders: new SortedNames(), keys: new SortedNames(), opened: new Map() }
 }
 
 function rowCountOf({ folders, keys, opened }: OpenFolder): number {
@@ -186,16 +182,16 @@ function rowCountOf({ folders, keys, opened }: OpenFolder): number {
 
 function rowIn({ prefix, folders, keys, opened }: OpenFolder, index: number, depth: number): TreeRow | undefined {
   let rank = index
-  for (const name of [...opened.keys()].sort(compareNaturally)) {
-    const inside = rank - folders.rankOf(name) - 1
+  for (const name of inNaturalOrder(opened.keys())) {
+    const inside = rank - folders.rankOf(naturalSortKey(name)) - 1
     if (inside < 0) break
     const count = rowCountOf(opened.get(name)!)
     if (inside < count) return rowIn(opened.get(name)!, inside, depth + 1)
     rank -= count
   }
   const kind = rank < folders.size ? 'folder' : 'key'
-  const name = kind === 'folder' ? folders.at(rank) : keys.at(rank - folders.size)
-  return name === undefined
-    ? undefined
-    : { kind, name, parent: prefix, depth, isOpen: kind === 'folder' && opened.has(name) }
+  const sortKey = kind === 'folder' ? folders.at(rank) : keys.at(rank - folders.size)
+  if (sortKey === undefined) return undefined
+  const name = nameOfSortKey(sortKey)
+  return { kind, name, parent: prefix, depth, isOpen: kind === 'folder' && opened.has(name) }
 }

@@ -36,6 +36,19 @@ export class NameBlock {
     return entry === undefined ? undefined : nameOf(entry, this.#records)
   }
 
+  /** In the order of bytes. It reads the record where it lies, because making a string of it takes longer than comparing. */
+  isBefore(place: number, name: Bytes): boolean {
+    const entry = this.#entries[place]!
+    if (typeof entry === 'string') return entry < name
+    const records = this.#records
+    const length = records[entry]!
+    for (let at = 0; at < length && at < name.length; at++) {
+      const order = records[entry + 1 + at]! - name.charCodeAt(at)
+      if (order !== 0) return order < 0
+    }
+    return length < name.length
+  }
+
   /** @returns a function that gives the names as they are now, whatever changes until it is called */
   snapshot(): () => Bytes[] {
     const [entries, records] = [this.#entries.slice(), this.#records]
@@ -65,7 +78,7 @@ export class NameBlock {
     if (name.length > MAX_PACKED_BYTES) return name
     const recordAt = this.#endAt
     this.#records[recordAt] = name.length
-    this.#endAt += 1 + this.#records.write(name, recordAt + 1, 'latin1')
+    this.#endAt += 1 + this.#records.latin1Write(name, recordAt + 1)
     return recordAt
   }
 }
@@ -75,5 +88,5 @@ function recordBytesOf({ length }: Bytes): number {
 }
 
 function nameOf(entry: Entry, records: Buffer): Bytes {
-  return typeof entry === 'string' ? entry : records.toString('latin1', entry + 1, entry + 1 + records[entry]!)
+  return typeof entry === 'string' ? entry : records.latin1Slice(entry + 1, entry + 1 + records[entry]!)
 }

@@ -1,41 +1,47 @@
 import type { Bytes } from '../../shared/bytes.ts'
 
-const ZERO = 48
+/** Stands for a number. It sorts among the other bytes as any digit does. */
+const NUMBER = '0'
+const LAST_BYTE = 255
 
-/** By bytes, but digits count as numbers, so `2` comes before `10`. Only equal names give 0. */
-export function compareNaturally(one: Bytes, other: Bytes): number {
+/**
+ * Bytes whose order is the natural order of the names: digits count as numbers, so `2` comes before `10`. Of two equal numbers, the one with
+ * more zeros in front is the first. Comparing such keys takes a fraction of the time that comparing the names would.
+ */
+export function naturalSortKey(name: Bytes): Bytes {
+  return name.replace(
+    /(?=\d)(0*)(\d*)/g,
+    (_, zeros: string, digits: string) => NUMBER + rising(digits.length) + digits + falling(zeros.length),
+  )
+}
+
+export function nameOfSortKey(key: Bytes): Bytes {
+  let name = ''
   let at = 0
-  while (at < one.length && one.charCodeAt(at) === other.charCodeAt(at)) at++
-  let start = at
-  while (isDigitAt(one, start - 1)) start--
-  if (isDigitAt(one, start) && isDigitAt(other, start)) {
-    const order = compareNumbersAt(one, other, start)
-    if (order !== 0) return order
+  const readCount = (countOf: (code: number) => number): number => {
+    for (let count = 0; ; count += LAST_BYTE) {
+      const part = countOf(key.charCodeAt(at++))
+      if (part < LAST_BYTE) return count + part
+    }
   }
-  return one < other ? -1 : one > other ? 1 : 0
-}
-
-/** Of two equal numbers, the one with more zeros in front is the first. */
-function compareNumbersAt(one: Bytes, other: Bytes, start: number): number {
-  const oneFirst = afterZeros(one, start)
-  const otherFirst = afterZeros(other, start)
-  let order = 0
-  for (let at = 0; ; at++) {
-    const oneGoesOn = isDigitAt(one, oneFirst + at)
-    if (oneGoesOn !== isDigitAt(other, otherFirst + at)) return oneGoesOn ? 1 : -1
-    if (!oneGoesOn) return order || otherFirst - oneFirst
-    order ||= one.charCodeAt(oneFirst + at) - other.charCodeAt(otherFirst + at)
+  for (let numberAt = key.indexOf(NUMBER); numberAt !== -1; numberAt = key.indexOf(NUMBER, at)) {
+    name += key.slice(at, numberAt)
+    at = numberAt + 1
+    const digitCount = readCount((code) => code)
+    const digits = key.slice(at, (at += digitCount))
+    name += '0'.repeat(readCount((code) => LAST_BYTE - code)) + digits
   }
+  return name + key.slice(at)
 }
 
-function afterZeros(name: Bytes, start: number): number {
-  let at = start
-  while (at < name.length && name.charCodeAt(at) === ZERO) at++
-  return at
+export function inNaturalOrder(names: Iterable<Bytes>): Bytes[] {
+  return Array.from(names, naturalSortKey).sort().map(nameOfSortKey)
 }
 
-function isDigitAt(name: Bytes, at: number): boolean {
-  if (at < 0 || at >= name.length) return false
-  const code = name.charCodeAt(at)
-  return code >= ZERO && code <= ZERO + 9
+function rising(count: number): Bytes {
+  return '\xff'.repeat(count / LAST_BYTE) + String.fromCharCode(count % LAST_BYTE)
+}
+
+function falling(count: number): Bytes {
+  return '\0'.repeat(count / LAST_BYTE) + String.fromCharCode(LAST_BYTE - (count % LAST_BYTE))
 }

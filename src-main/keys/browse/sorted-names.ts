@@ -6,18 +6,12 @@ const MAX_IN_BLOCK = 512
 /** Names in portions. Reading a million at once would hold up the thread. */
 export type NamePortions = readonly (() => readonly Bytes[])[]
 
-/** A sorted set of names. It is kept in small blocks, so that millions arrive one by one and nothing is ever sorted as a whole. */
+/** A set of names in the order of their bytes. It is kept in small blocks, so that millions arrive one by one and nothing is ever sorted as a whole. */
 export class SortedNames {
-  readonly #isBefore: (one: Bytes, other: Bytes) => boolean
   #blocks: NameBlock[] = []
   /** The rank of each block's first name; undefined after a change. */
   #starts: number[] | undefined
   #size = 0
-
-  /** @param compare gives 0 only for equal names; without it, they are in the order of their bytes */
-  constructor(compare?: (one: Bytes, other: Bytes) => number) {
-    this.#isBefore = compare === undefined ? (one, other) => one < other : (one, other) => compare(one, other) < 0
-  }
 
   get size(): number {
     return this.#size
@@ -32,7 +26,7 @@ export class SortedNames {
     if (this.#blocks.length === 0) this.#blocks.push(new NameBlock([]))
     const at = this.#blockOf(name)
     const block = this.#blocks[at]!
-    const place = this.#placeIn(block, name)
+    const place = placeIn(block, name)
     if (block.at(place) === name) return false
     block.insert(place, name)
     if (block.length > MAX_IN_BLOCK) this.#blocks.splice(at, 1, ...halvesOf(block))
@@ -45,7 +39,7 @@ export class SortedNames {
     if (this.#size === 0) return false
     const at = this.#blockOf(name)
     const block = this.#blocks[at]!
-    const place = this.#placeIn(block, name)
+    const place = placeIn(block, name)
     if (block.at(place) !== name) return false
     block.remove(place)
     if (block.length === 0) this.#blocks.splice(at, 1)
@@ -57,7 +51,7 @@ export class SortedNames {
   rankOf(name: Bytes): number {
     if (this.#size === 0) return 0
     const at = this.#blockOf(name)
-    return this.#blockStarts()[at]! + this.#placeIn(this.#blocks[at]!, name)
+    return this.#blockStarts()[at]! + placeIn(this.#blocks[at]!, name)
   }
 
   at(rank: number): Bytes | undefined {
@@ -75,7 +69,7 @@ export class SortedNames {
   *from(least: Bytes): Generator<Bytes> {
     for (let at = this.#blockOf(least), isFirst = true; at < this.#blocks.length; at++, isFirst = false) {
       const block = this.#blocks[at]!
-      for (let place = isFirst ? this.#placeIn(block, least) : 0; place < block.length; place++) yield block.at(place)!
+      for (let place = isFirst ? placeIn(block, least) : 0; place < block.length; place++) yield block.at(place)!
     }
   }
 
@@ -87,17 +81,17 @@ export class SortedNames {
   /** The last block that doesn't begin after the name, or else the first. */
   #blockOf(name: Bytes): number {
     const blocks = this.#blocks
-    return Math.max(0, firstWhere(blocks.length, (index) => this.#isBefore(name, blocks[index]!.first ?? name)) - 1)
-  }
-
-  #placeIn(block: NameBlock, name: Bytes): number {
-    return firstWhere(block.length, (index) => !this.#isBefore(block.at(index)!, name))
+    return Math.max(0, firstWhere(blocks.length, (index) => name < (blocks[index]!.first ?? name)) - 1)
   }
 
   #blockStarts(): number[] {
     let rank = 0
     return (this.#starts ??= this.#blocks.map(({ length }) => (rank += length) - length))
   }
+}
+
+function placeIn(block: NameBlock, name: Bytes): number {
+  return firstWhere(block.length, (index) => !block.isBefore(index, name))
 }
 
 function halvesOf(block: NameBlock): NameBlock[] {

@@ -9,7 +9,7 @@ import { sendRouted } from '../../../src-main/topology/connections/routed.ts'
 import { TopologyWatch } from '../../../src-main/topology/topology-watch.ts'
 import { factsOfKeys } from '../../../src-main/keys/browse/key-facts.ts'
 import { KeySearch, type SearchLimits } from '../../../src-main/keys/browse/key-search.ts'
-import { compareNaturally } from '../../../src-main/keys/browse/natural-order.ts'
+import { inNaturalOrder } from '../../../src-main/keys/browse/natural-order.ts'
 import type { KeyFilter } from '../../../src-main/keys/walk/walk-data.ts'
 import { HOSTILE_CORPUS } from '../../tools/support/hostile-corpus.ts'
 import { inEnglish } from '../../tools/support/in-english.ts'
@@ -139,7 +139,7 @@ for (const kind of KINDS)
 
     it('finds every key of every primary once, and says whose they are', async () => {
       const search = await searched(await reachAt(replica), {})
-      expect(namesIn(search)).toEqual([...ALL].sort(compareNaturally))
+      expect(namesIn(search)).toEqual(inNaturalOrder(ALL))
       const { state, progress } = search.view(0, 0)
       expect([state, progress!.isComplete]).toEqual(['ended', true])
       expect(progress!.shards.map(({ node, foundCount }) => [node.port, foundCount])).toEqual(
@@ -167,9 +167,7 @@ for (const kind of KINDS)
         inSlots(keySlot('crowd'), keySlot('crowd')),
       ]
       for (const [filter, expected] of cases)
-        expect(namesIn(await searched(reach, filter)), JSON.stringify(filter)).toEqual(
-          [...expected].sort(compareNaturally),
-        )
+        expect(namesIn(await searched(reach, filter)), JSON.stringify(filter)).toEqual(inNaturalOrder(expected))
     })
 
     it('gives a folder a pattern that matches its keys and no others', async () => {
@@ -219,10 +217,10 @@ for (const kind of KINDS)
         { reply: { bytes: 'v' }, fate: 'answered', at: { port: target.port }, isAsked: true },
       ])
       const search = await searched(reach, { pattern: 'session:*', expiry: 3600 })
-      expect(namesIn(search)).toEqual([...SOON].sort(compareNaturally))
+      expect(namesIn(search)).toEqual(inNaturalOrder(SOON))
       await until('the open slot is seen', () => reach.topology.nodes.some(({ importing }) => importing.length > 0))
       const ofSlot = await searched(reach, { slots: [slot, slot] })
-      expect(namesIn(ofSlot)).toEqual(ALL.filter((each) => keySlot(each) === slot).sort(compareNaturally))
+      expect(namesIn(ofSlot)).toEqual(inNaturalOrder(ALL.filter((each) => keySlot(each) === slot)))
       expect(ofSlot.view(0, 0).progress).toMatchObject({ haveSlotsMoved: true, isComplete: false })
 
       await target.callAsking('del', key)
@@ -250,7 +248,7 @@ for (const kind of KINDS)
       await nodes[1]!.crash()
       search.resume()
       await running
-      expect(namesIn(search)).toEqual([...ALL].sort(compareNaturally))
+      expect(namesIn(search)).toEqual(inNaturalOrder(ALL))
       expect(search.view(0, 0).progress).toMatchObject({
         isComplete: true,
         shards: [{ restartCount: 0 }, { restartCount: 1, node: { port: replica.port } }, { restartCount: 0 }],

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { KeyTree } from '../../../src-main/keys/browse/key-tree.ts'
-import { compareNaturally } from '../../../src-main/keys/browse/natural-order.ts'
+import { inNaturalOrder } from '../../../src-main/keys/browse/natural-order.ts'
 import { SortedNames } from '../../../src-main/keys/browse/sorted-names.ts'
 
 const rowsOf = (tree: KeyTree): string[] =>
@@ -17,13 +17,13 @@ function plainRows(
   prefix = '',
   depth = 0,
 ): string[] {
-  const inside = keys.filter((key) => key.startsWith(prefix)).sort(compareNaturally)
+  const inside = inNaturalOrder(keys.filter((key) => key.startsWith(prefix)))
   const isDeeper = (key: string): boolean => key.includes(separator, prefix.length)
-  const folders = [
+  const folders = inNaturalOrder([
     ...new Set(
       inside.filter(isDeeper).map((key) => key.slice(0, key.indexOf(separator, prefix.length) + separator.length)),
     ),
-  ].sort(compareNaturally)
+  ])
   return [
     ...folders.flatMap((folder) => [
       `${depth} folder ${folder}`,
@@ -140,7 +140,7 @@ describe('the tree of keys', () => {
     const left = [...keys, 'user:0a', 'user:z', 'user:z:1'].filter((key) => key !== 'user:0' && key !== 'user:9998')
     expect(rowsOf(tree)).toEqual(plainRows(left, ':', new Set(['user:'])))
     await tree.arrange(undefined)
-    expect(rowsOf(tree)).toEqual(left.sort(compareNaturally).map((key) => `0 key ${key}`))
+    expect(rowsOf(tree)).toEqual(inNaturalOrder(left).map((key) => `0 key ${key}`))
     await tree.arrange('9')
     expect(rowsOf(tree)).toEqual(plainRows(left, '9', new Set()))
   })

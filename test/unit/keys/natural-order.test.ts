@@ -1,35 +1,26 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { compareNaturally } from '../../../src-main/keys/browse/natural-order.ts'
+import { inNaturalOrder, nameOfSortKey, naturalSortKey } from '../../../src-main/keys/browse/natural-order.ts'
+
+const LENGTHS = [21, 48, 254, 255, 256, 510, 511]
 
 it('counts digits as numbers, of any length', () => {
   const sorted = [
-    '',
-    '!',
-    '0',
-    '007',
-    '7',
-    '10',
-    '99999999999999999998',
-    '99999999999999999999',
-    'a',
-    'a-',
-    'a2',
-    'a2b',
-    'a10',
-    'a:',
+    ...['', '!', '0', '0a'],
+    ...LENGTHS.toReversed().map((length) => `${'0'.repeat(length)}7`),
+    ...['007', '007z', '7', '7a', '10', '99999999999999999998', '99999999999999999999'],
+    ...LENGTHS.flatMap((length) => ['1'.repeat(length), '9'.repeat(length)]),
+    ...['a', 'a-', 'a2', 'a2\0', 'a2b', 'a2\xff', 'a10', 'a:'],
   ]
-  expect(sorted.toReversed().sort(compareNaturally)).toEqual(sorted)
+  expect(inNaturalOrder(sorted.toReversed())).toEqual(sorted)
 })
 
-it('is a total order', async () => {
-  const name = fc.array(fc.constantFrom('0', '0', '1', '9', '-', 'a'), { maxLength: 5 }).map((parts) => parts.join(''))
+it('gives each name back from its sort key, which is bytes too', async () => {
+  const part = fc.constantFrom('0', '0'.repeat(255), '1', '9'.repeat(48), '9'.repeat(255), '\0', '\xff', 'a')
   await fc.assert(
-    fc.property(fc.uniqueArray(name, { minLength: 20, maxLength: 40 }), (names) => {
-      const sorted = names.toSorted(compareNaturally)
-      return sorted.every((one, at) =>
-        sorted.every((other, to) => Math.sign(compareNaturally(one, other)) === Math.sign(at - to)),
-      )
+    fc.property(fc.array(part), (parts) => {
+      const key = naturalSortKey(parts.join(''))
+      expect(nameOfSortKey(Buffer.from(key, 'latin1').toString('latin1'))).toBe(parts.join(''))
     }),
   )
 })
