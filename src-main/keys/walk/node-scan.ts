@@ -118,7 +118,7 @@ export class NodeScan {
   /** Applies the parts of the filter that the server has not applied. */
   async #matching(found: Bytes[], hasType: boolean): Promise<Bytes[]> {
     const { slots, type, expiry } = this.#filter
-    let keys = slots === undefined ? found : found.filter((key) => slots[0] <= keySlot(key) && keySlot(key) <= slots[1])
+    let keys = slots === undefined ? found : found.filter((key) => isInSlots(key, slots))
     if (type !== undefined && !hasType) keys = await this.#keep(keys, 'TYPE', (answer) => answer === type)
     if (expiry !== undefined) keys = await this.#keep(keys, 'PTTL', (answer) => meetsExpiry(Number(answer), expiry))
     return keys
@@ -142,6 +142,11 @@ export class NodeScan {
       return isStray || isKept(replyBytes(reply))
     })
   }
+}
+
+export function isInSlots(key: Bytes, [first, last]: NonNullable<KeyFilter['slots']>): boolean {
+  const slot = keySlot(key)
+  return first <= slot && slot <= last
 }
 
 export function meetsExpiry(ttlMs: number, expiry: NonNullable<KeyFilter['expiry']>): boolean {
