@@ -8,25 +8,18 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 const MIN_NODE = 26
 const script = realpathSync(fileURLToPath(import.meta.url))
 const built = join(dirname(dirname(script)), 'out', 'main')
-
-/** Node can keep compiled code. Its usual place is in /tmp, where another user could have prepared it. */
-function keepCompiledCode() {
-  const { XDG_CACHE_HOME, LOCALAPPDATA, HOME } = process.env
-  const folder =
-    XDG_CACHE_HOME || LOCALAPPDATA || (HOME && join(HOME, process.platform === 'darwin' ? 'Library/Caches' : '.cache'))
-  if (folder && existsSync(dirname(folder)))
-    process.getBuiltinModule('node:module').enableCompileCache(join(folder, 'slotscope'))
-}
+const load = (name) => import(pathToFileURL(join(built, name)).href)
 
 async function start() {
-  if (!existsSync(join(built, 'cli.js'))) {
+  if (!existsSync(join(built, 'compile-cache.js'))) {
     process.stderr.write('slotscope: not built yet: run `npm run build` first\n')
     process.exitCode = 1
   } else if (parseInt(process.versions.node) >= MIN_NODE) {
-    keepCompiledCode()
-    await import(pathToFileURL(join(built, 'cli.js')).href)
+    const folder = (await load('compile-cache.js')).compileCacheFolder()
+    if (folder !== undefined) process.getBuiltinModule('node:module').enableCompileCache(folder)
+    await load('cli.js')
   } else {
-    const { runWithNewerNode } = await import(pathToFileURL(join(built, 'newer-node.js')).href)
+    const { runWithNewerNode } = await load('newer-node.js')
     await runWithNewerNode(script, String(MIN_NODE))
   }
 }

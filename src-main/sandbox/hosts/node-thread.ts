@@ -5,6 +5,7 @@ import type { SendRedirects } from '../../engine/redirect-batches.ts'
 import type { WorkerReport, WorkerRequest } from '../../engine/worker-messages.ts'
 import { errorText } from '../../shared/error.ts'
 import type { Message } from '../../shared/message.ts'
+import { compileCacheFolder } from '../../shared/system/compile-cache.ts'
 import type { StandingFaults } from '../faults/fault-data.ts'
 import { sandboxMessages } from '../messages.ts'
 import { SandboxRefusal } from '../refusal.ts'
@@ -38,7 +39,7 @@ export class NodeThread {
     this.#worker = new Worker(entry, {
       ...flags,
       name: 'slotscope-nodes',
-      env: process.env,
+      env: threadEnv(),
       resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
     })
     this.#worker.on('message', (report: WorkerReport) => this.#onReport(report))
@@ -185,6 +186,12 @@ export class NodeThread {
     }
     for (const port of [...this.#running]) this.#ended(port, 'crashed', this.#endedBecause)
   }
+}
+
+/** Compiling the engine is a quarter of a sandbox's start. A thread keeps compiled code only if its own environment says where. */
+function threadEnv(): NodeJS.ProcessEnv {
+  const folder = compileCacheFolder()
+  return folder === undefined ? process.env : { NODE_COMPILE_CACHE: folder, ...process.env }
 }
 
 function settle(waiters: Map<number, Waiter>, port: number): Waiter | undefined {
