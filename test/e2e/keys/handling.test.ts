@@ -423,6 +423,16 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing(SHOP_KIND, WHAT))(
       await picturesOf(page, 'sizes-without-scan')
     })
 
+    it('says when the hot keys are from a sample that somebody else took', async () => {
+      await at(0, 'HOTKEYS', 'STOP')
+      await at(0, 'HOTKEYS', 'START', 'METRICS', 1, 'CPU', 'SAMPLE', 10, 'DURATION', 5)
+      await click('keys-page-browse')
+      await click('keys-page-sizes')
+      await shows('sizes-tracked', 'Only a sample of the commands was counted')
+      await page.getByTestId('sizes-tracked').scrollIntoViewIfNeeded()
+      await picturesOf(page, 'hot-keys-sampled')
+    })
+
     it('the redirect lab asks before it sends a command', async () => {
       await page.getByTestId('tab-tools').click()
       await click('lab-page-redirects')

@@ -199,6 +199,22 @@ describe.skipIf(isMissing(CHROMIUM, 'databases in the page') || isMissing('redis
       expect(await at('confirm').count()).toBe(0)
     })
 
+    it('chooses no group for MONITOR, and names the group of each failover', async () => {
+      await at('figures-page-monitor').click()
+      await page.locator('[data-testid^=monitor-node-]').nth(1).waitFor()
+      expect(await at('monitor-start').isDisabled()).toBe(true)
+      await picturesOf(page, 'monitor-groups')
+      await page.keyboard.press('Control+1')
+      for (const group of ['orders', 'cache'])
+        await page
+          .getByRole('button', { name: new RegExp(`^Fail over.*: ${group}$`) })
+          .first()
+          .waitFor()
+      const buttons = page.getByRole('button', { name: /^Fail over/ })
+      expect(await buttons.evaluateAll((all) => all.some((one) => one.scrollWidth > one.clientWidth))).toBe(false)
+      await picturesOf(page, 'failover-groups')
+    })
+
     it('names the primary in a bulk delete, also for the plain address of a replica', async () => {
       const written = await servers.server()
       await fillDatabase(written, 0, 'session:', 7)

@@ -145,7 +145,7 @@
       {#each actions as action, index (index)}
         <button
           type="button"
-          class="button"
+          class={['button', { whole: 'subject' in action && action.subject !== undefined }]}
           data-testid="action-{action.name}"
           disabled={'whyNot' in action}
           title={whyNotText(action, app.messages)}
@@ -213,6 +213,8 @@
   /* The longest words, in a row of their own. */
   .actions .whole {
     grid-column: 1 / -1;
+    white-space: normal;
+    overflow-wrap: anywhere;
   }
 
   .shards button {

@@ -31,9 +31,14 @@
 <style>
   dl {
     display: grid;
-    grid-template-columns: minmax(84px, auto) 1fr;
+    grid-template-columns: fit-content(55%) 1fr;
     gap: 7px var(--space-3);
     align-items: baseline;
+  }
+
+  dt {
+    min-width: 84px;
+    overflow-wrap: anywhere;
   }
 
   dd {
