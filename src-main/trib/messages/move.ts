@@ -98,6 +98,8 @@ export const moveMessages = defineMessages('move', {
   ],
   sourceReplaced: (source: string, successor: string) =>
     `[ERR] Node ${source} was replaced by its replica ${successor} while it sent keys.`,
+  notClearedUp: (source: string, target: string) =>
+    `Until this operation is resumed or rolled back, clients may not find keys that were moving from ${source} to ${target}, and those that they delete may come back.`,
   keysSplit: (count: number, holder: string, owner: string) =>
     `${count} key(s) were split when their source was lost: one value had moved to ${holder}, and ${owner} served another without sending clients there.`,
   moreSplitKeys: (count: number) => `      and ${count} more`,

@@ -1,11 +1,15 @@
 import { setTimeout as delay } from 'node:timers/promises'
+import { rangesOf } from '../../shared/slots.ts'
 import { inEachDatabase } from '../databases.ts'
+import { moveMessages } from '../messages/move.ts'
 import type { StepContext } from '../operation/operation-context.ts'
+import { presentPrimary } from '../operation/present-primary.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import type { TribNode } from '../trib-node.ts'
 import { compareBusyKeys } from './busy-keys.ts'
-import { dropLeftCopies } from './copies.ts'
+import { dropLeftCopies, reopenAtSuccessor } from './copies.ts'
 import { sendDoubledOn } from './doubled-keys.ts'
+import { followSources } from './follow-source.ts'
 import { countSelected, keysInSlots } from './slot-commands.ts'
 
 /** A restarted node is usually back within this time. */
@@ -14,21 +18,24 @@ const POLL_MS = 25
 const SAY_AFTER_MS = 1000
 
 /**
- * Call this when a move was cut off. Once both nodes answer again, it leaves each key at only one of them, and makes sure that clients find
- * at the target what the source handed over in its last moment. Never throws: resume and rollback do the same.
+ * Call this when a move was cut off. Once both nodes answer again, or a replica has replaced the source, it leaves each key at only one of
+ * them, and makes sure that clients find at the target what the source has handed over. Never throws: resume and rollback do the same.
  */
 export async function clearUp(move: SlotMove, context: StepContext): Promise<void> {
+  // An election takes longer than a restart. What it fails with is what has cut off the move.
+  await presentPrimary(move.sourceId, context).catch(() => undefined)
+  const [source, target] = [context.nodes.nameOf(move.sourceId), context.nodes.nameOf(move.targetId)]
   const startedAt = performance.now()
   let isSaid = false
-  for (;;) {
-    const isDone = await clearOnce(move, context).catch(() => false)
+  while (!(await clearOnce(move, context).catch(() => false))) {
     const elapsedMs = Math.round(performance.now() - startedAt)
-    if (isDone || elapsedMs > BACK_MS || context.signal?.aborted === true) return
+    if (elapsedMs > BACK_MS || context.signal?.aborted === true)
+      return context.onEvent({ kind: 'warning', text: moveMessages.notClearedUp(source, target) })
     if (elapsedMs > SAY_AFTER_MS && !isSaid) {
       isSaid = true
       context.onEvent({
         kind: 'waiting',
-        text: `${context.nodes.nameOf(move.sourceId)} and ${context.nodes.nameOf(move.targetId)} may both have the last keys, or clients may find them at neither. Waiting until both answer.`,
+        text: `${source} and ${target} may both have the last keys, or clients may find them at neither. Waiting until both answer.`,
         elapsedMs,
       })
     }
@@ -37,13 +44,19 @@ export async function clearUp(move: SlotMove, context: StepContext): Promise<voi
 }
 
 /** @returns false while a node can't say what it has */
-async function clearOnce(move: SlotMove, context: StepContext): Promise<boolean> {
+async function clearOnce(planned: SlotMove, context: StepContext): Promise<boolean> {
+  const presentId = await presentPrimary(planned.sourceId, context, 0)
+  // A source that gave away its last slot has become a replica of the target.
+  const isReplaced = presentId !== planned.sourceId && presentId !== planned.targetId
+  const move = isReplaced ? { ...planned, sourceId: presentId } : planned
+  if (isReplaced) await followSources(move.targetId, context)
   const [source, target] = (await context.nodes.all([move.sourceId, move.targetId])) as [TribNode, TribNode]
   // A node that is loading, or that takes the cluster for down, answers no question about keys.
   for (const { info } of [await source.view(), await target.view()])
     if (info.get('cluster_state') !== 'ok') return false
   await dropLeftCopies(move.sourceId, context)
-  await settleDoubledKeys(move, source, target, context)
+  if (isReplaced) await reopenAtSuccessor(move, { ...context, touched: rangesOf(move.slots.toSorted((a, b) => a - b)) })
+  else await settleDoubledKeys(move, source, target, context)
   return true
 }
 

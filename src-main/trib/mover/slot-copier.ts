@@ -1,12 +1,13 @@
 import { greatest } from '../../shared/extremes.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { serverFacts } from '../../client/server-facts.ts'
+import { roomAt } from '../preflight/room.ts'
 import type { TribNode } from '../trib-node.ts'
 import { countKeys } from './slot-commands.ts'
 import { SlotCopy, type CopyEnds } from './slot-copy.ts'
 import { SlotTextReader } from './slot-texts.ts'
 import { isLastingRefusal, refuseTarget } from './target-probe.ts'
-import { isCrowded, type SlotWithKeys, worthCopying } from './worth-copying.ts'
+import { isCrowded, MAX_COPIED_BYTES, type SlotWithKeys, worthCopying } from './worth-copying.ts'
 
 /** While the keys of one slot are read, those of another are written, and a third is handed over. */
 const MIN_LANES = 3
@@ -45,9 +46,10 @@ export class SlotCopier {
   /**
    * Moves those of the slots that can be copied, until the operation is stopped. The target must be importing them, and the source must not have opened them.
    * @param opened collects the slots for which the source now redirects clients, even if this ends with a failure
+   * @param areMeasured none of the slots has over `MAX_COPIED_BYTES`
    * @throws TribRefusal, ConnectFailure
    */
-  async copy(slots: readonly SlotWithKeys[], opened: Set<number>): Promise<void> {
+  async copy(slots: readonly SlotWithKeys[], opened: Set<number>, { areMeasured = false } = {}): Promise<void> {
     const fitting = slots.filter(({ keyCount }) => keyCount > 0)
     // A memory guard wants small batches first, and a copy takes whole slots.
     if (
@@ -59,10 +61,14 @@ export class SlotCopier {
       return
     if (!(await (this.mayTakeBack ??= mayAskForKeys(this.ends.source)))) return
     // Keys that the target already has must be compared, and only the way by MIGRATE does that.
-    const there = await countKeys(
-      this.ends.target,
-      fitting.map(({ slot }) => slot),
-    )
+    const [there, hasRoom] = await Promise.all([
+      countKeys(
+        this.ends.target,
+        fitting.map(({ slot }) => slot),
+      ),
+      hasRoomForReplies(this.ends.source, areMeasured ? MAX_LANES * MAX_COPIED_BYTES : Infinity),
+    ])
+    if (!hasRoom) return
     const waiting = await worthCopying(
       this.ends.source,
       fitting.filter((_, i) => there[i] === 0),
@@ -100,6 +106,15 @@ export class SlotCopier {
     else if (outcome.why === 'refused' || outcome.why === 'not-taken') this.isRefused = true
     else if (isCrowded({ keyCount })) this.hasCrowdedFailed = true
   }
+}
+
+/**
+ * Values that wait to be read count against the source's `maxmemory`, so it would evict keys or refuse writes for them. A second round of
+ * the hand-over sends them back to it. MIGRATE frees its buffer before the next command.
+ */
+async function hasRoomForReplies(source: TribNode, mostBytes: number): Promise<boolean> {
+  const room = await roomAt(source)
+  return room === undefined || room.freeBytes >= 2 * Math.min(mostBytes, room.limitBytes - room.freeBytes)
 }
 
 /** A copy is deleted only after the source has said whether it has the key. */

@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest'
+import { isKindMissing } from '../../../tools/support/server-kinds.ts'
+import { sizesOf, threePrimaries } from './filled-cluster.ts'
+import { expectSuccess, fillSlots, slotRun } from './move-lab.ts'
+
+it.skipIf(isKindMissing('redis-server', 'a source with little room')).each([
+  { what: 'one large slot', slots: [3300], keyCount: 400 },
+  { what: 'many slots of 4 MB', slots: slotRun(3300, 20), keyCount: 39 },
+])('a source with little room evicts nothing for $what', async ({ slots, keyCount }) => {
+  const { cluster, source, target } = await threePrimaries('redis-server', 0, ['--cluster-node-timeout', '15000'])
+  await fillSlots(source, slots, keyCount)
+  for (const key of (await source.call('keys', '*')) as string[]) await source.call('set', key, 'x'.repeat(100_000))
+  const usedBytes = Number(/used_memory:(\d+)/.exec(await source.text('info', 'memory'))[1])
+  await source.call('config', 'set', 'maxmemory', Math.round(1.1 * usedBytes), 'maxmemory-policy', 'allkeys-lru')
+  const ranges = slots.join()
+  expectSuccess(
+    await cluster.trib(
+      'reshard',
+      cluster.address(0),
+      '--to',
+      cluster.ids[1],
+      '--ranges',
+      ranges,
+      '--yes',
+      '--allow-eviction',
+    ),
+  )
+  expect(await sizesOf(source, target)).toEqual([0, slots.length * keyCount])
+})
