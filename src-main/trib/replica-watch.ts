@@ -69,6 +69,12 @@ export class ReplicaWatch {
     )
   }
 
+  /** Asks only the replicas. @returns those that answered */
+  async replicaStates(): Promise<ReplicaState[]> {
+    const states = await Promise.all(this.replicaIds.map((replicaId) => this.stateOf(replicaId)))
+    return states.filter((state) => state !== undefined)
+  }
+
   /**
    * @param countsOldLinks whether a replica counts that had lost its link before the first look
    * @throws TribRefusal, ConnectFailure
@@ -139,7 +145,7 @@ export class ReplicaWatch {
 
 /** What the replicas of a primary say of its place. */
 export function takeoverIn(
-  { replicas }: ShardLook,
+  { replicas }: Pick<ShardLook, 'replicas'>,
   primaryId: string,
 ): { readonly successor: { readonly name: string } | undefined; readonly isSuspected: boolean } {
   return {

@@ -98,6 +98,8 @@ export const moveMessages = defineMessages('move', {
   ],
   sourceReplaced: (source: string, successor: string) =>
     `[ERR] Node ${source} was replaced by its replica ${successor} while it sent keys.`,
+  lateWritesLost: (successor: string, ranges: string) =>
+    `      That was while slots ${ranges} changed hands. What clients wrote to them at ${successor} in that moment may be lost.`,
   notClearedUp: (source: string, target: string) =>
     `Until this operation is resumed or rolled back, clients may not find keys that were moving from ${source} to ${target}, and those that they delete may come back.`,
   keysSplit: (count: number, holder: string, owner: string) =>

@@ -138,7 +138,7 @@ export class SlotMover {
       targetAddress,
       watch,
       guard: await FailoverGuard.of(target, context),
-      sourceGuard: await SourceGuard.of(source, context),
+      sourceGuard: await SourceGuard.of(source, move, context),
       targetHistory: await formerHistoryOf(target),
       sourceRun: runId,
       clockDifferenceMs: differenceMs,
@@ -493,7 +493,7 @@ export class SlotMover {
     await Promise.all([this.guard.confirm(), this.sourceGuard.confirm()])
     const atTarget = await takeSlots(this.target, ours, this.move.targetId)
     atTarget.forEach((error, i) => this.refuseError(error, this.target, ours[i]!))
-    await tellNewOwner(all, this.move, this.context)
+    await tellNewOwner(all, this.move, this.context).finally(() => this.sourceGuard.confirmHandedOver(all))
     await this.telling
     this.telling = tellOthers(all, this.move, this.context)
   }

@@ -1,11 +1,13 @@
+import { execFileSync } from 'node:child_process'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { tagOfSlot } from '../../../tools/support/people-data/slot-tags.ts'
 import { untilClusterOk } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
+import { startRelay } from '../../../tools/support/tcp-relay.ts'
 import { until } from '../../../tools/support/until.ts'
 import { TribCluster } from '../trib-cluster.ts'
 import { sizesOf } from './filled-cluster.ts'
-import { expectSuccess, openSlots, replicaOf, slotRun, startMove, unfinished } from './move-lab.ts'
+import { expectSuccess, fillSlots, openSlots, replicaOf, slotRun, startMove, unfinished } from './move-lab.ts'
 
 const SLOTS = slotRun(0, 30)
 const KEYS_A_SLOT = 400
@@ -48,3 +50,58 @@ describe.each([
     },
   )
 })
+
+describe.skipIf(isKindMissing('redis-server', 'a failover in the hand-over'))(
+  'a source that fails over as the target takes slots',
+  () => {
+    it.each([
+      { which: 'some', ranges: '3300-3301' },
+      { which: 'its last', ranges: '3300' },
+    ])(
+      'fails the move of $which, for its successor deletes the writes that it has taken',
+      async ({ which, ranges }) => {
+        const cluster = await TribCluster.start('redis-server', {
+          primaries: 3,
+          replicas: 1,
+          extra: ['--cluster-node-timeout', '15000'],
+        })
+        onTestFinished(() => cluster.stop())
+        const [source, target, other, successor] = [...cluster.nodes.slice(0, 3), await replicaOf(cluster, 0)]
+        const reshard = (to: number, slots: string) =>
+          cluster.trib('reshard', cluster.address(2), '--to', cluster.ids[to], '--ranges', slots, '--yes')
+        if (which === 'its last') expectSuccess(await reshard(2, '0-3299,3301-5460'))
+        await fillSlots(source, [3300], 10)
+        await source.call('wait', 1, 20_000)
+
+        // These calls block, so the relay holds the command back meanwhile.
+        const ask = (...words: string[]) =>
+          String(execFileSync('redis-cli', ['-p', String(successor.port), ...words])).trim()
+        let written: string | undefined
+        const relay = await startRelay(target.port, 0, undefined, (chunk) => {
+          if (written !== undefined || !/\r\nNODE\r\n/.test(String(chunk))) return
+          ask('cluster', 'failover')
+          for (let tries = 0; written !== 'OK' && tries < 100; tries++)
+            written = ask('-r', '1', '-i', '0.1', 'set', '{b}late', 'value')
+        })
+        onTestFinished(() => relay.close())
+        await target.call(
+          'config',
+          'set',
+          'cluster-announce-bus-port',
+          target.port + 10_000,
+          'cluster-announce-port',
+          relay.port,
+        )
+        await until(
+          'the new port is known',
+          async () => (await other.text('cluster', 'nodes')).includes(`:${relay.port}@`),
+          30_000,
+        )
+
+        const { code, stderr } = await reshard(1, ranges)
+        expect([written, code, stderr]).toEqual(['OK', 1, expect.stringContaining(`slots ${ranges} changed hands`)])
+        expect(await sizesOf(target)).toEqual([10])
+      },
+    )
+  },
+)
