@@ -72,6 +72,12 @@ export async function dropOwnCopies(request: CopiesToDrop): Promise<DroppedCopie
   return { dropped: [...dropped, ...gone], kept: kept.filter((key) => !left.has(key)), gone: [] }
 }
 
+/** A node of a cluster checks the right first, and then refuses keys of two slots. So this deletes nothing, and counts as no call. */
+export async function mayDeleteKeys(node: TribNode): Promise<boolean> {
+  const reply = await node.send(['DEL', '{a}slotscope:probe', '{b}slotscope:probe'])
+  return reply.type !== 'error' || !/'del'/i.test(reply.message)
+}
+
 /**
  * Deletes copies whose values are on disk.
  * @param path where they were saved

@@ -100,6 +100,8 @@ export const moveMessages = defineMessages('move', {
     `[ERR] Node ${source} was replaced by its replica ${successor} while it sent keys.`,
   lateWritesLost: (successor: string, ranges: string) =>
     `      That was while slots ${ranges} changed hands. What clients wrote to them at ${successor} in that moment may be lost.`,
+  deletedMayBeBack: (owner: string, ranges: string) =>
+    `${owner} did not know that slots ${ranges} were moving. Keys that clients have deleted there meanwhile may be back.`,
   notClearedUp: (source: string, target: string) =>
     `Until this operation is resumed or rolled back, clients may not find keys that were moving from ${source} to ${target}, and those that they delete may come back.`,
   keysSplit: (count: number, holder: string, owner: string) =>

@@ -2,11 +2,12 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import { keepAside } from '../backup/keep-aside.ts'
 import { infoOf } from '../import/live/info-of.ts'
+import { moveMessages } from '../messages/move.ts'
 import type { CopiedSlots } from '../operation/journal-record.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import { presentPrimary } from '../operation/present-primary.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
-import { slotsOf } from '../../shared/slots.ts'
+import { rangesOf, rangesText, slotsOf } from '../../shared/slots.ts'
 import { answeredBy, dropCopies, dropKept } from '../safe-deletion.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -63,6 +64,7 @@ export async function dropLeftCopies(ownerId: string, context: StepContext): Pro
     // If another node has taken the place of the owner that handed these keys over, it doesn't redirect clients to them until it is told
     // to. Without this, the next run would also take them for copies of keys that clients have deleted.
     await setEverySlot(owner, handedOver, ['MIGRATING', holderId])
+    doubtDeletions(handedOver, owner, context)
     splits.push(...copies.splits)
   }
   // From now on the holder may get keys in other ways, and no later attempt must take those for copies.
@@ -80,13 +82,19 @@ export async function reopenAtSuccessor(
   context: StepContext,
 ): Promise<SplitKeys[]> {
   const [owner, holder] = (await context.nodes.all([sourceId, targetId])) as [TribNode, TribNode]
-  const [touched, owned] = [new Set(slotsOf(context.touched)), new Set(slotsOf((await owner.view()).myself.slotRanges))]
+  const { slotRanges, migrating } = (await owner.view()).myself
+  const [touched, owned] = [new Set(slotsOf(context.touched)), new Set(slotsOf(slotRanges))]
   const slots = (await holder.view()).myself.importing
     .map(({ slot }) => slot)
     .filter((slot) => touched.has(slot) && owned.has(slot))
   const counts = await countSelected(holder, slots)
   const begun = slots.filter((_, i) => counts[i]! > 0)
   await setEverySlot(owner, begun, ['MIGRATING', targetId])
+  doubtDeletions(
+    begun.filter((slot) => !migrating.some((open) => open.slot === slot)),
+    owner,
+    context,
+  )
   const keys = await keysInSlots(
     holder,
     begun,
@@ -95,6 +103,14 @@ export async function reopenAtSuccessor(
   const copies = new LeftCopies(holder, owner, context)
   await copies.settleOpened(keys.flat(), targetId)
   return copies.splits
+}
+
+/** For slots that their owner has served without knowing that some keys were elsewhere. Nothing shows which of those clients have deleted. */
+function doubtDeletions(slots: readonly number[], owner: TribNode, { verification, onEvent }: StepContext): void {
+  if (slots.length === 0) return
+  const text = moveMessages.deletedMayBeBack(owner.name, rangesText(rangesOf(slots.toSorted((a, b) => a - b))))
+  if (verification === undefined) onEvent({ kind: 'warning', text })
+  else verification.doubt(text)
 }
 
 /** Others may have given a slot to a third node since. Nothing tells copies of its keys then, and a repair brings them to that node. */

@@ -2,6 +2,7 @@ import { greatest } from '../../shared/extremes.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import { roomAt } from '../preflight/room.ts'
+import { mayDeleteKeys } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
 import { countKeys } from './slot-commands.ts'
 import { SlotCopy, type CopyEnds } from './slot-copy.ts'
@@ -46,10 +47,10 @@ export class SlotCopier {
   /**
    * Moves those of the slots that can be copied, until the operation is stopped. The target must be importing them, and the source must not have opened them.
    * @param opened collects the slots for which the source now redirects clients, even if this ends with a failure
-   * @param areMeasured none of the slots has over `MAX_COPIED_BYTES`
+   * @param mostSlotBytes no slot is larger
    * @throws TribRefusal, ConnectFailure
    */
-  async copy(slots: readonly SlotWithKeys[], opened: Set<number>, { areMeasured = false } = {}): Promise<void> {
+  async copy(slots: readonly SlotWithKeys[], opened: Set<number>, mostSlotBytes = MAX_COPIED_BYTES): Promise<void> {
     const fitting = slots.filter(({ keyCount }) => keyCount > 0)
     // A memory guard wants small batches first, and a copy takes whole slots.
     if (
@@ -59,19 +60,20 @@ export class SlotCopier {
       !(await canCopySlots(this.ends.source))
     )
       return
-    if (!(await (this.mayTakeBack ??= mayAskForKeys(this.ends.source)))) return
+    if (!(await (this.mayTakeBack ??= mayDropCopies(this.ends)))) return
     // Keys that the target already has must be compared, and only the way by MIGRATE does that.
     const [there, hasRoom] = await Promise.all([
       countKeys(
         this.ends.target,
         fitting.map(({ slot }) => slot),
       ),
-      hasRoomForReplies(this.ends.source, areMeasured ? MAX_LANES * MAX_COPIED_BYTES : Infinity),
+      hasRoomForReplies(this.ends.source, MAX_LANES * mostSlotBytes),
     ])
     if (!hasRoom) return
     const waiting = await worthCopying(
       this.ends.source,
       fitting.filter((_, i) => there[i] === 0),
+      mostSlotBytes,
     )
     const laneCount = Math.max(
       MIN_LANES,
@@ -118,7 +120,7 @@ async function hasRoomForReplies(source: TribNode, mostBytes: number): Promise<b
 }
 
 /** A copy is deleted only after the source has said whether it has the key. */
-async function mayAskForKeys(source: TribNode): Promise<boolean> {
-  const reply = await source.send(['EXISTS', 'slotscope:probe'])
-  return reply.type !== 'error' || !/'exists'/i.test(reply.message)
+async function mayDropCopies({ source, target }: CopyEnds): Promise<boolean> {
+  const [reply, mayDelete] = await Promise.all([source.send(['EXISTS', 'slotscope:probe']), mayDeleteKeys(target)])
+  return mayDelete && (reply.type !== 'error' || !/'exists'/i.test(reply.message))
 }

@@ -251,7 +251,7 @@ export class SlotMover {
           owned.has(slot) || large.has(slot) || this.halfMoved.has(slot) ? [] : [{ slot, keyCount: counts[i]! }],
         ),
         begun.opened,
-        { areMeasured: this.watch.isNeeded },
+        this.watch.isNeeded ? MAX_COPIED_BYTES : this.watch.usedBytes,
       )
       await this.tryTarget(slots.filter((slot, i) => counts[i]! > 0 && !owned.has(slot) && !begun.opened.has(slot)))
     } catch (error) {

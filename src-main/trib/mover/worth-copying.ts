@@ -7,14 +7,14 @@ export interface SlotWithKeys {
   readonly keyCount: number
 }
 
-/** All values of a copied slot are in our memory and in the nodes' buffers at once. */
+/** All values of a copied slot are in our memory and in the nodes' buffers at once. On a node too small for a big key, a sample decides. */
 export const MAX_COPIED_BYTES = 4_000_000
 /** Handing over a copied slot blocks its node while it checks all the keys once more: some 50 ms for this many short strings. */
 const MAX_KEYS = 25_000
 const CROWDED_KEYS = 5000
 /** A copy is read twice and passes through this process. Above this size that costs more than MIGRATE's waiting does. */
 const MAX_KEY_BYTES = 600
-/** Fewer keys than this move in a moment either way. */
+/** Fewer keys than this, in slots that are known to be small, move in a moment either way. */
 const SAMPLED_FROM_KEYS = 2000
 const SAMPLE_KEYS = 32
 
@@ -24,17 +24,23 @@ export function isCrowded({ keyCount }: Pick<SlotWithKeys, 'keyCount'>): boolean
 
 /**
  * The slots that move faster as copies than by MIGRATE, judged by the sizes of some of their keys.
+ * @param mostSlotBytes no slot is larger
  * @throws TribRefusal, ConnectFailure
  */
-export async function worthCopying(source: TribNode, slots: readonly SlotWithKeys[]): Promise<SlotWithKeys[]> {
+export async function worthCopying(
+  source: TribNode,
+  slots: readonly SlotWithKeys[],
+  mostSlotBytes = MAX_COPIED_BYTES,
+): Promise<SlotWithKeys[]> {
   const ordinary = slots.filter((one) => !isCrowded(one))
-  const worth = (await haveLargeValues(source, ordinary)) ? [] : ordinary
+  const keyCount = ordinary.reduce((sum, one) => sum + one.keyCount, 0)
+  const isSampled = keyCount >= (mostSlotBytes > MAX_COPIED_BYTES ? 1 : SAMPLED_FROM_KEYS)
+  const worth = isSampled && (await haveLargeValues(source, ordinary)) ? [] : ordinary
   for (const crowded of slots.filter(isCrowded)) if (await isSmallEnough(source, crowded)) worth.push(crowded)
   return worth
 }
 
 async function haveLargeValues(source: TribNode, slots: readonly SlotWithKeys[]): Promise<boolean> {
-  if (slots.reduce((sum, { keyCount }) => sum + keyCount, 0) < SAMPLED_FROM_KEYS) return false
   const sizes = await sampleSizes(source, slots.slice(0, SAMPLE_KEYS))
   return sizes.filter((size) => size > MAX_KEY_BYTES).length > sizes.length / 2
 }

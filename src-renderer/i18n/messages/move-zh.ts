@@ -69,6 +69,8 @@ export const moveZh: Translations['move'] = {
     `${source} 无法通过 ${address} 访问 ${target}。可能有一个键的副本被发送到了其他服务器。请在 ${target} 上把 cluster-announce-ip 设为其他节点使用的地址。`,
   lateWritesLost: (successor, ranges) =>
     `当时槽 ${ranges} 正在移交。客户端在那一刻于 ${successor} 上对这些槽的写入可能已丢失。`,
+  deletedMayBeBack: (owner, ranges) =>
+    `${owner} 此前不知道槽 ${ranges} 正在迁移。客户端在此期间删除的键可能已重新出现。`,
   notClearedUp: (source, target) =>
     `在继续或回滚此操作之前，客户端可能找不到正从 ${source} 迁往 ${target} 的键，它们删除的键也可能重新出现。`,
   sourceReplaced: (source, successor) => `${source} 在发送键时被它的副本 ${successor} 取代。`,

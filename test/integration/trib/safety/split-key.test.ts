@@ -54,6 +54,7 @@ describe.each(CASES)(
           const { code, stdout, stderr } = await cluster.trib(then, operation, '--throttle', '100000000')
           expect(code, stdout + stderr).toBe(1)
           expect(stderr).toContain('1 key(s) were split')
+          expect(stdout).toContain('Keys that clients have deleted there meanwhile may be back.')
           expect(stderr).toContain(`- ${key}\n`)
           const owner: TestNode = then === 'resume' ? target : successor
           expect(await keysOfSlots(owner, slots)).toBe(slots.length * LISTS)

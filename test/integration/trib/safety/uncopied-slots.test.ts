@@ -27,3 +27,27 @@ it.skipIf(isKindMissing('redis-server', 'a source with little room')).each([
   )
   expect(await sizesOf(source, target)).toEqual([0, slots.length * keyCount])
 })
+
+it.skipIf(isKindMissing('redis-server', 'few large values'))(
+  'few large values on a small node are not read at once',
+  async () => {
+    const { cluster, source, target } = await threePrimaries('redis-server', 0, ['--cluster-node-timeout', '15000'])
+    for (const i of slotRun(0, 400)) await source.call('setrange', `{b}${i}`, 100_000, 'x')
+    await source.call('config', 'set', 'client-output-buffer-limit', 'normal 16mb 0 0')
+    expectSuccess(
+      await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1], '--ranges', '3300', '--yes'),
+    )
+    expect(await sizesOf(source, target)).toEqual([0, 400])
+  },
+)
+
+it.skipIf(isKindMissing('redis-server', 'a user without DEL'))(
+  'a user without DEL moves slots, and leaves no copies',
+  async () => {
+    const { cluster, source, target } = await threePrimaries('redis-server')
+    await fillSlots(source, slotRun(0, 10), 100)
+    for (const node of cluster.nodes) await node.call('acl', 'setuser', 'default', '-del', '-unlink')
+    expectSuccess(await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1], '--ranges', '0-9', '--yes'))
+    expect(await sizesOf(source, target)).toEqual([0, 1000])
+  },
+)
