@@ -25,22 +25,26 @@ export async function clearUp(move: SlotMove, context: StepContext): Promise<voi
   // An election takes longer than a restart. What it fails with is what has cut off the move.
   await presentPrimary(move.sourceId, context).catch(() => undefined)
   const [source, target] = [context.nodes.nameOf(move.sourceId), context.nodes.nameOf(move.targetId)]
+  const waitingText = `${source} and ${target} may both have the last keys, or clients may find them at neither. Waiting until both answer.`
+  const isCleared = await clearInTime(move, context, waitingText)
+  // The source goes on sending clients to a target that has become a replica.
+  if (!isCleared || (await presentPrimary(move.targetId, context, 0).catch(() => undefined)) !== move.targetId)
+    context.onEvent({ kind: 'warning', text: moveMessages.notClearedUp(source, target) })
+}
+
+async function clearInTime(move: SlotMove, context: StepContext, waitingText: string): Promise<boolean> {
   const startedAt = performance.now()
   let isSaid = false
   while (!(await clearOnce(move, context).catch(() => false))) {
     const elapsedMs = Math.round(performance.now() - startedAt)
-    if (elapsedMs > BACK_MS || context.signal?.aborted === true)
-      return context.onEvent({ kind: 'warning', text: moveMessages.notClearedUp(source, target) })
+    if (elapsedMs > BACK_MS || context.signal?.aborted === true) return false
     if (elapsedMs > SAY_AFTER_MS && !isSaid) {
       isSaid = true
-      context.onEvent({
-        kind: 'waiting',
-        text: `${source} and ${target} may both have the last keys, or clients may find them at neither. Waiting until both answer.`,
-        elapsedMs,
-      })
+      context.onEvent({ kind: 'waiting', text: waitingText, elapsedMs })
     }
     await delay(POLL_MS)
   }
+  return true
 }
 
 /** @returns false while a node can't say what it has */

@@ -105,6 +105,24 @@ export async function reopenAtSuccessor(
   return copies.splits
 }
 
+/**
+ * Opens slots again that the source has forgotten to be moving, as Redis does when it fails over and back.
+ * @returns whether there were any. Clients may have created keys of them at the source.
+ * @throws TribRefusal, ConnectFailure
+ */
+export async function reopenForgotten(
+  source: TribNode,
+  { slots, targetId }: Pick<SlotMove, 'slots' | 'targetId'>,
+  context: StepContext,
+): Promise<boolean> {
+  const { slotRanges, migrating } = (await source.view()).myself
+  const [owned, open] = [new Set(slotsOf(slotRanges)), new Set(migrating.map(({ slot }) => slot))]
+  const closed = slots.filter((slot) => owned.has(slot) && !open.has(slot))
+  await setEverySlot(source, closed, ['MIGRATING', targetId])
+  doubtDeletions(closed, source, context)
+  return closed.length > 0
+}
+
 /** For slots that their owner has served without knowing that some keys were elsewhere. Nothing shows which of those clients have deleted. */
 function doubtDeletions(slots: readonly number[], owner: TribNode, { verification, onEvent }: StepContext): void {
   if (slots.length === 0) return

@@ -16,7 +16,7 @@ import { keySizes } from './key-sizes.ts'
 import { ChunkLimit } from './chunk-limit.ts'
 import { clockDifferenceMs } from './clock-difference.ts'
 import { clearUp } from './clear-up.ts'
-import { formerHistoryOf } from './copies.ts'
+import { formerHistoryOf, reopenForgotten } from './copies.ts'
 import { FailoverGuard } from './failover-guard.ts'
 import { takeSlots, tellNewOwner, tellOthers } from './hand-over.ts'
 import { KeyMover } from './key-mover.ts'
@@ -152,7 +152,7 @@ export class SlotMover {
       await this.guard.finish()
     } catch (error) {
       if (isStop(error)) throw await stoppedMove(this.move, this.source, this.target)
-      if (!(error instanceof TribRefusal) || !ANSWERED.includes(error.code)) await this.clearUp()
+      if (!isAnswered(error)) await this.clearUp()
       throw error
     }
   }
@@ -326,15 +326,10 @@ export class SlotMover {
       throw refused.refusal
     }
     const openedAt = performance.now()
-    await this.moveKeys(slots).catch(async (error: unknown) => {
-      if (isStop(error)) await this.finishEmptied(begun)
-      throw error
-    })
+    const ours = slots.filter((slot) => !owned.has(slot))
+    await this.emptySource(begun, ours)
     const movedAt = performance.now()
-    await this.handOver(
-      slots.filter((slot) => !owned.has(slot)),
-      slots,
-    )
+    await this.handOver(ours, slots)
     this.chunkSize.learn(slots.length, performance.now() - movedAt + openedAt - startedAt + importMs)
     slots.forEach((slot, i) => {
       this.context.meter.slotMoved()
@@ -347,6 +342,18 @@ export class SlotMover {
       })
     })
     await this.context.verification?.afterBatch({ ...this.move, slots })
+  }
+
+  /** A count of 0 holds only if the source still has the slots open, for otherwise it takes new keys. */
+  private async emptySource(begun: BegunChunk, ours: readonly number[]): Promise<void> {
+    const reopen = (): Promise<boolean> => reopenForgotten(this.source, { ...this.move, slots: ours }, this.context)
+    do {
+      await this.moveKeys(begun.chunk.slots).catch(async (error: unknown) => {
+        if (isStop(error) || isAnswered(error)) await reopen()
+        if (isStop(error)) await this.finishEmptied(begun)
+        throw error
+      })
+    } while (await reopen())
   }
 
   /** Hands over the slots of the chunk that have no key left at the source. */
@@ -505,4 +512,8 @@ export class SlotMover {
   private refusalOf(error: Bytes, node: TribNode, slot: number): TribRefusal {
     return new TribRefusal('MOVE_FAILED', [moveMessages.slotChangeRefused(node.name, slot, error)])
   }
+}
+
+function isAnswered(error: unknown): boolean {
+  return error instanceof TribRefusal && ANSWERED.includes(error.code)
 }

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { tagOfSlot } from '../../../tools/support/people-data/slot-tags.ts'
-import { untilClusterOk } from '../../../tools/support/redis-nodes.ts'
+import { type TestNode, untilClusterOk } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { startRelay } from '../../../tools/support/tcp-relay.ts'
 import { until } from '../../../tools/support/until.ts'
@@ -105,3 +105,46 @@ describe.skipIf(isKindMissing('redis-server', 'a failover in the hand-over'))(
     )
   },
 )
+
+describe.skipIf(isKindMissing('redis-8.8', 'failovers during a move'))('while a slot is open on Redis 8.8', () => {
+  async function begin() {
+    const cluster = await TribCluster.start('redis-8.8', {
+      primaries: 3,
+      replicas: 1,
+      extra: ['--cluster-node-timeout', '15000'],
+    })
+    onTestFinished(() => cluster.stop())
+    const [source, target] = cluster.nodes
+    await fillSlots(source, [0], 600)
+    await source.call('wait', 1, 20_000)
+    const move = await startMove(cluster, '0', '--migration', 'keys', '--throttle', '100', '--pipeline', '10')
+    await until('keys arrive', async () => (await sizesOf(target))[0] > 10, 30_000)
+    return { cluster, source, target, move }
+  }
+  async function takeOver(node: TestNode) {
+    await until('it follows its primary', async () =>
+      (await node.text('info', 'replication')).includes('link_status:up'),
+    )
+    await node.call('cluster', 'failover')
+    await until('it has taken over', async () => (await node.text('info', 'replication')).includes('role:master'))
+  }
+
+  it('a source that fails over and back leaves the move not fully verified', async () => {
+    const { cluster, source, target, move } = await begin()
+    move.child.kill('SIGSTOP')
+    onTestFinished(() => void move.child.kill('SIGCONT'))
+    await takeOver(await replicaOf(cluster, 0))
+    await takeOver(source)
+    await untilClusterOk([source, target])
+    move.child.kill('SIGCONT')
+    const { stdout } = await move.ended
+    expect(stdout).toMatch(/deleted there meanwhile may be back[^]*Not fully verified/)
+    expect(await sizesOf(source, target)).toEqual([0, 600])
+  })
+
+  it('a target that fails over is a reason to warn of hidden keys', async () => {
+    const { cluster, move } = await begin()
+    await takeOver(await replicaOf(cluster, 1))
+    expect(await move.ended).toMatchObject({ code: 1, stdout: expect.stringContaining('clients may not find keys') })
+  })
+})
