@@ -327,7 +327,12 @@ export class SlotMover {
     }
     const openedAt = performance.now()
     const ours = slots.filter((slot) => !owned.has(slot))
-    await this.emptySource(begun, ours)
+    const reopen = (): Promise<boolean> => reopenForgotten(this.source, { ...this.move, slots: ours }, this.context)
+    await this.moveKeys(slots, reopen).catch(async (error: unknown) => {
+      if (isStop(error) || isAnswered(error)) await reopen()
+      if (isStop(error)) await this.finishEmptied(begun)
+      throw error
+    })
     const movedAt = performance.now()
     await this.handOver(ours, slots)
     this.chunkSize.learn(slots.length, performance.now() - movedAt + openedAt - startedAt + importMs)
@@ -342,18 +347,6 @@ export class SlotMover {
       })
     })
     await this.context.verification?.afterBatch({ ...this.move, slots })
-  }
-
-  /** A count of 0 holds only if the source still has the slots open, for otherwise it takes new keys. */
-  private async emptySource(begun: BegunChunk, ours: readonly number[]): Promise<void> {
-    const reopen = (): Promise<boolean> => reopenForgotten(this.source, { ...this.move, slots: ours }, this.context)
-    do {
-      await this.moveKeys(begun.chunk.slots).catch(async (error: unknown) => {
-        if (isStop(error) || isAnswered(error)) await reopen()
-        if (isStop(error)) await this.finishEmptied(begun)
-        throw error
-      })
-    } while (await reopen())
   }
 
   /** Hands over the slots of the chunk that have no key left at the source. */
@@ -453,11 +446,12 @@ export class SlotMover {
     )
   }
 
-  private async moveKeys(slots: readonly number[]): Promise<void> {
+  private async moveKeys(slots: readonly number[], reopen: () => Promise<boolean>): Promise<void> {
     for (;;) {
       const left = await countKeys(this.source, slots)
       const busy = slots.filter((_, i) => left[i]! > 0)
-      if (busy.length === 0) return
+      // A count of 0 holds only if the source still has the slots open, for otherwise it takes new keys.
+      if (!(await reopen()) && busy.length === 0) return
       // The slots are open by now, so the source gets no new keys of them: every database that has any is among these.
       for (const source of await inEachDatabase(this.source)) await this.moveSelected(source, busy)
     }
