@@ -160,7 +160,6 @@ export default defineConfig({
           main: at('src-main/main.ts'),
           cli: at('src-main/cli/main.ts'),
           'newer-node': at('src-main/cli/newer-node.ts'),
-          'compile-cache': at('src-main/shared/system/compile-cache.ts'),
           worker: at('src-main/engine/worker.ts'),
           'script-thread': at('src-main/engine/sentinel/script-thread.ts'),
           'playback-thread': at('src-main/gossip/playback-thread.ts'),

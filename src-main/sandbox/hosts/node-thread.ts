@@ -1,3 +1,4 @@
+import { getCompileCacheDir } from 'node:module'
 import { Worker } from 'node:worker_threads'
 import type { SendBusReport } from '../../engine/bus-batches.ts'
 import type { FoundingMember } from '../../engine/cluster/admin/command.ts'
@@ -5,7 +6,6 @@ import type { SendRedirects } from '../../engine/redirect-batches.ts'
 import type { WorkerReport, WorkerRequest } from '../../engine/worker-messages.ts'
 import { errorText } from '../../shared/error.ts'
 import type { Message } from '../../shared/message.ts'
-import { compileCacheFolder } from '../../shared/system/compile-cache.ts'
 import type { StandingFaults } from '../faults/fault-data.ts'
 import { sandboxMessages } from '../messages.ts'
 import { SandboxRefusal } from '../refusal.ts'
@@ -188,9 +188,12 @@ export class NodeThread {
   }
 }
 
-/** Compiling the engine is a quarter of a sandbox's start. A thread keeps compiled code only if its own environment says where. */
+/**
+ * Compiling the engine is a quarter of a sandbox's start, and a thread doesn't inherit the compile cache of its process. It gets none of
+ * its own, because a sandbox in somebody's tests must leave no file.
+ */
 function threadEnv(): NodeJS.ProcessEnv {
-  const folder = compileCacheFolder()
+  const folder = getCompileCacheDir()
   return folder === undefined ? process.env : { NODE_COMPILE_CACHE: folder, ...process.env }
 }
 

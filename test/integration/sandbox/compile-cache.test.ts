@@ -1,39 +1,23 @@
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { run } from '../../tools/support/program.ts'
 
-const PROGRAM = `import { startSandbox } from 'slotscope'
-delete process.env.NODE_COMPILE_CACHE
+// The library is loaded before the cache is enabled, so what the folder gets is from the nodes' thread.
+const PROGRAM = `import { enableCompileCache } from 'node:module'
+import { startSandbox } from 'slotscope'
+enableCompileCache(process.argv[1])
 await using sandbox = await startSandbox()
-console.log(sandbox.nodes.length, process.env.NODE_COMPILE_CACHE)`
-const STARTED = { code: 0, stdout: '6 undefined\n', stderr: '' }
+console.log(sandbox.nodes.length)`
 
-let home: string
-beforeEach(() => void (home = mkdtempSync(join(tmpdir(), 'slotscope-compiled-'))))
-afterEach(() => rmSync(home, { recursive: true, force: true }))
-
-const start = (env = {}) =>
-  run(process.execPath, ['--input-type=module', '-e', PROGRAM], { env: { XDG_CACHE_HOME: home, ...env } })
-const cached = () =>
-  readdirSync(home, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => join(parentPath, name))
-
-it('keeps the compiled code of the nodes, and starts when that is damaged', async () => {
-  expect(await start()).toMatchObject(STARTED)
-  expect(cached()).not.toEqual([])
-  for (const file of cached()) writeFileSync(file, 'damaged')
-  expect(await start()).toMatchObject(STARTED)
-})
-
-it('keeps none if Node is told not to', async () => {
-  expect(await start({ NODE_DISABLE_COMPILE_CACHE: '1' })).toMatchObject(STARTED)
-  expect(cached()).toEqual([])
-})
-
-it('starts where the folder can’t be made', async () => {
-  writeFileSync(join(home, 'slotscope'), '')
-  expect(await start()).toMatchObject(STARTED)
+it('the nodes of a sandbox use the compile cache of their process', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'slotscope-compiled-'))
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  const node = [process.execPath, '--input-type=module', '-e', PROGRAM, folder]
+  expect(await run('env', ['-u', 'NODE_COMPILE_CACHE', ...node])).toMatchObject({ code: 0, stdout: '6\n' })
+  const sizes = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map(
+    (name) => statSync(join(folder, name)).size,
+  )
+  expect(sizes.reduce((sum, size) => sum + size, 0)).toBeGreaterThan(300_000)
 })

@@ -73,14 +73,11 @@ export class TribCluster {
 
   /** @param movedDelayMs pause before it follows a MOVED; it follows 16 in a row at most */
   client(movedDelayMs = 0): Cluster {
-    return clusterClient(
-      this.nodes.slice(0, 2).map(({ port }) => ({ host: '127.0.0.1', port })),
-      {
-        redisOptions: { maxRetriesPerRequest: 20 },
-        slotsRefreshTimeout: 5000,
-        retryDelayOnMoved: movedDelayMs,
-      },
-    )
+    return clusterClient([{ host: '127.0.0.1', port: this.nodes[0]!.port }], {
+      redisOptions: { maxRetriesPerRequest: 20 },
+      slotsRefreshTimeout: 5000,
+      retryDelayOnMoved: movedDelayMs,
+    })
   }
 
   /** Keys at each primary, summed; a key at two nodes counts twice. */

@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { clusterClient } from '../../../tools/support/cluster-client.ts'
 import { tagOfSlot } from '../../../tools/support/people-data/slot-tags.ts'
 import { type TestNode, untilClusterOk } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
@@ -34,7 +35,7 @@ describe.each([
       expect(code, stdout + stderr).toBe(1)
 
       await untilClusterOk([successor, target, cluster.nodes[2]])
-      const client = cluster.client()
+      const client = clusterClient([{ host: '127.0.0.1', port: target.port }], { slotsRefreshTimeout: 5000 })
       onTestFinished(() => client.disconnect())
       const missing = async () => {
         const keys = SLOTS.flatMap(keysOf)
