@@ -84,7 +84,7 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await has('Ahead', Buffer.from('中文').toString())
     await page.keyboard.type('flushdb\nset last 1\n')
     await has('last', '1')
-    expect(await terminalText(page)).toContain('help flushdb')
+    await expect.poll(() => terminalText(page), WAIT).toContain('help flushdb')
     expect(await server.text('get', 'kept')).toBe('yes')
   })
 
@@ -315,7 +315,7 @@ describe.skipIf(isMissing(CHROMIUM, 'typing ahead'))('a user who types ahead of 
     await page.getByRole('button', { name: 'Open again' }).click()
     await page.keyboard.type('set sixth 1\n')
     await until('the key is in database 6', async () => (await server.text('info', 'keyspace')).includes('db6:keys=1'))
-    expect(await terminalText(page)).toMatch(/\(TX\)[^]*New session[^]*sixth/)
+    await expect.poll(() => terminalText(page), WAIT).toMatch(/\(TX\)[^]*New session[^]*sixth/)
     await picturesOf(page, 'terminal-new-session')
     await page.keyboard.type('select 0\n')
   })
