@@ -23,9 +23,14 @@ export function slotsOf(ranges: readonly SlotRange[]): number[] {
   return slots
 }
 
+/** Ascending runs of slots that may come in any order, and more than once. */
+export function sortedRanges(slots: Iterable<number>): SlotRange[] {
+  return rangesOf([...new Set(slots)].sort((a, b) => a - b))
+}
+
 /** The same slots as ascending runs, whatever order they came in. */
 export function normalRanges(ranges: readonly SlotRange[]): SlotRange[] {
-  return rangesOf([...new Set(slotsOf(ranges))].sort((a, b) => a - b))
+  return sortedRanges(slotsOf(ranges))
 }
 
 export function countSlots(ranges: readonly SlotRange[]): number {

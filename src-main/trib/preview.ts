@@ -1,7 +1,7 @@
 import type { TribListener } from './event.ts'
 import { bigKeySentence } from './mover/big-keys.ts'
 import type { MoveEstimate } from './operation/move-survey.ts'
-import { rangesOf, rangesText } from '../shared/slots.ts'
+import { sortedRanges, rangesText } from '../shared/slots.ts'
 import { plural } from '../shared/plural.ts'
 import { formatDecimalBytes } from '../shared/format.ts'
 import { moveMessages } from './messages/move.ts'
@@ -14,7 +14,7 @@ export function announceEstimates(
 ): void {
   onEvent({ kind: 'note', text: '  Slot map changes:' })
   for (const { move, keyCount, sizeBytes } of estimates) {
-    const ranges = rangesText(rangesOf([...move.slots].sort((a, b) => a - b)))
+    const ranges = rangesText(sortedRanges(move.slots))
     onEvent({
       kind: 'note',
       text: `    ${nameOf(move.sourceId)} -> ${nameOf(move.targetId)}: ${ranges} (${plural(move.slots.length, 'slot')}, ${plural(keyCount, 'key')}, about ${formatDecimalBytes(sizeBytes)})`,

@@ -81,15 +81,15 @@ export class ReplicaWatch {
    */
   async look(countsOldLinks = false): Promise<ShardLook> {
     const [{ lines }, info] = await Promise.all([this.primary.view(), infoOf(this.primary, 'replication')])
-    const states = await Promise.all(this.replicaIds.map((replicaId) => this.stateOf(replicaId)))
-    const replicas = states.filter((state) => state !== undefined)
+    const replicas = await this.replicaStates()
     const own = replicationFactsIn(info)
     if (own === undefined) return { replicas, offset: 0, replicatedOffset: Infinity }
     const listed = listedReplicas(info)
     // Only a majority marks a node as failed, so a primary that has heard of it is not the one that is cut off.
     const isSilent = this.replicaIds.some(
-      (replicaId, i) =>
-        states[i] === undefined && !lines.some(({ nodeId, flags }) => nodeId === replicaId && flags.has('fail')),
+      (replicaId) =>
+        !replicas.some(({ myself }) => myself.nodeId === replicaId) &&
+        !lines.some(({ nodeId, flags }) => nodeId === replicaId && flags.has('fail')),
     )
     // Gossip may not have told the primary yet that a replica has gone to another shard.
     const staying = replicas.filter(

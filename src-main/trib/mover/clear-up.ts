@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { rangesOf } from '../../shared/slots.ts'
+import { sortedRanges } from '../../shared/slots.ts'
 import { inEachDatabase } from '../databases.ts'
 import { moveMessages } from '../messages/move.ts'
 import type { StepContext } from '../operation/operation-context.ts'
@@ -59,7 +59,7 @@ async function clearOnce(planned: SlotMove, context: StepContext): Promise<boole
   for (const { info } of [await source.view(), await target.view()])
     if (info.get('cluster_state') !== 'ok') return false
   await dropLeftCopies(move.sourceId, context)
-  if (isReplaced) await reopenAtSuccessor(move, { ...context, touched: rangesOf(move.slots.toSorted((a, b) => a - b)) })
+  if (isReplaced) await reopenAtSuccessor(move, { ...context, touched: sortedRanges(move.slots) })
   else await settleDoubledKeys(move, source, target, context)
   return true
 }

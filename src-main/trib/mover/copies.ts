@@ -7,7 +7,7 @@ import type { CopiedSlots } from '../operation/journal-record.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import { presentPrimary } from '../operation/present-primary.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
-import { rangesOf, rangesText, slotsOf } from '../../shared/slots.ts'
+import { sortedRanges, rangesText, slotsOf } from '../../shared/slots.ts'
 import { answeredBy, dropCopies, dropKept } from '../safe-deletion.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -126,7 +126,7 @@ export async function reopenForgotten(
 /** For slots that their owner has served without knowing that some keys were elsewhere. Nothing shows which of those clients have deleted. */
 function doubtDeletions(slots: readonly number[], owner: TribNode, { verification, onEvent }: StepContext): void {
   if (slots.length === 0) return
-  const text = moveMessages.deletedMayBeBack(owner.name, rangesText(rangesOf(slots.toSorted((a, b) => a - b))))
+  const text = moveMessages.deletedMayBeBack(owner.name, rangesText(sortedRanges(slots)))
   if (verification === undefined) onEvent({ kind: 'warning', text })
   else verification.doubt(text)
 }

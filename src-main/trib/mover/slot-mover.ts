@@ -1,14 +1,11 @@
-import { setTimeout as delay } from 'node:timers/promises'
-import type { Bytes } from '../../shared/bytes.ts'
 import type { NodeAddress } from '../../shared/address.ts'
 import { inEachDatabase } from '../databases.ts'
 import type { CopiedSlots } from '../operation/journal-record.ts'
 import type { StepContext } from '../operation/operation-context.ts'
-import { type SlotRange, rangesOf } from '../../shared/slots.ts'
+import { sortedRanges } from '../../shared/slots.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { TribRefusal, type TribRefusalCode } from '../refusal.ts'
 import { serverFacts } from '../../client/server-facts.ts'
-import { moveMessages } from '../messages/move.ts'
 import type { TribNode } from '../trib-node.ts'
 import { cancelDeadExports } from './atomic/dead-exports.ts'
 import { BigKeyWatch, refuseBigKeys } from './big-keys.ts'
@@ -18,22 +15,18 @@ import { clockDifferenceMs } from './clock-difference.ts'
 import { clearUp } from './clear-up.ts'
 import { formerHistoryOf, reopenForgotten } from './copies.ts'
 import { FailoverGuard } from './failover-guard.ts'
-import { takeSlots, tellNewOwner, tellOthers } from './hand-over.ts'
-import { KeyMover } from './key-mover.ts'
+import { tellNewOwner, tellOthers } from './hand-over.ts'
 import { migrationAddress, refuseOldAuthentication } from './migration-address.ts'
 import { waitForOldPackets } from './old-packets.ts'
 import { chunksOf, ChunkSize, type SlotChunk } from './slot-chunks.ts'
-import { countKeys, countSelected, keysInSlots, setSlots } from './slot-commands.ts'
+import { countKeys, keysInSlots } from './slot-commands.ts'
 import { SlotCopier } from './slot-copier.ts'
+import { SlotEmptier } from './slot-emptier.ts'
+import { SlotStates } from './slot-states.ts'
 import { isStop, stoppedAtSafePoint, stoppedMove } from './stopping.ts'
 import { refuseFullTarget, tryTarget } from './target-probe.ts'
 import { SourceGuard } from './source-guard.ts'
 import { MAX_COPIED_BYTES } from './worth-copying.ts'
-
-/** How many keys of one slot are fetched at once. */
-const FETCH_KEYS = 4000
-const TRIM_MS = 60_000
-const TRIM_POLL_MS = 100
 
 /** Reasons for which a move ends although each node has said what became of all keys. Then there is nothing to clear up. */
 const ANSWERED: readonly TribRefusalCode[] = ['BIG_KEYS', 'BUSY_KEYS', 'TARGET_REFUSES']
@@ -56,16 +49,13 @@ export class SlotMover {
   private readonly context: StepContext
   private readonly source: TribNode
   private readonly target: TribNode
-  private readonly targetAddress: NodeAddress
-  /** By database. */
-  private readonly keyMovers = new Map<number, KeyMover>()
+  private readonly states: SlotStates
+  private readonly emptier: SlotEmptier
   private readonly watch: BigKeyWatch
   /** Undefined if the user set a batch size for MIGRATE, or if the nodes' clocks can't be compared. */
   private readonly copier: SlotCopier | undefined
   private readonly guard: FailoverGuard
   private readonly sourceGuard: SourceGuard
-  /** Slots of chunks that are too large for one write. */
-  private readonly heavy = new Set<number>()
   private readonly chunkSize = new ChunkSize()
   private isTargetTried = false
   /** What tells a later process whether the two nodes were restarted or have failed over. */
@@ -99,7 +89,8 @@ export class SlotMover {
     this.context = context
     this.source = source
     this.target = target
-    this.targetAddress = facts.targetAddress
+    this.states = new SlotStates(source, target, move, context.signal)
+    this.emptier = new SlotEmptier({ source, target, targetAddress: facts.targetAddress }, context)
     this.watch = facts.watch
     this.guard = facts.guard
     this.sourceGuard = facts.sourceGuard
@@ -159,9 +150,7 @@ export class SlotMover {
 
   private async clearUp(): Promise<void> {
     const { targetId } = this.move
-    const [ranges, unanswered] = [[...this.copied], [...this.unanswered]].map((slots) =>
-      rangesOf(slots.sort((a, b) => a - b)),
-    ) as [SlotRange[], SlotRange[]]
+    const [ranges, unanswered] = [sortedRanges(this.copied), sortedRanges(this.unanswered)]
     if (unanswered.length > 0) this.context.touch([...this.copied], { copiesAt: targetId, ...this.marks, unanswered })
     await clearUp(this.move, { ...this.context, copied: { nodeId: targetId, ranges, ...this.marks, unanswered } })
   }
@@ -242,7 +231,7 @@ export class SlotMover {
     this.context.touch(slots)
     const large = await this.refuseBig(chunk)
     const startedAt = performance.now()
-    const owned = await this.import(slots)
+    const owned = await this.states.import(slots, this.halfMoved)
     const begun = { chunk, owned, opened: new Set<number>(), importMs: performance.now() - startedAt }
     try {
       await this.noteCopies(slots)
@@ -284,7 +273,7 @@ export class SlotMover {
       opened,
     } = begun
     const halfMoved = new Set((await this.source.view()).myself.migrating.map(({ slot }) => slot))
-    await this.closeUnused(slots.filter((slot) => !owned.has(slot) && !opened.has(slot) && !halfMoved.has(slot)))
+    await this.states.closeUnused(slots.filter((slot) => !owned.has(slot) && !opened.has(slot) && !halfMoved.has(slot)))
     const finishOpened = (): Promise<void> =>
       this.finishSome(
         begun,
@@ -317,7 +306,7 @@ export class SlotMover {
       importMs,
     } = begun
     const startedAt = performance.now()
-    const refused = await this.migrate(slots.filter((slot) => !owned.has(slot) && !opened.has(slot)))
+    const refused = await this.states.migrate(slots.filter((slot) => !owned.has(slot) && !opened.has(slot)))
     if (refused !== undefined) {
       await this.finishSome(
         begun,
@@ -328,7 +317,7 @@ export class SlotMover {
     const openedAt = performance.now()
     const ours = slots.filter((slot) => !owned.has(slot))
     const reopen = (): Promise<boolean> => reopenForgotten(this.source, { ...this.move, slots: ours }, this.context)
-    await this.moveKeys(slots, reopen).catch(async (error: unknown) => {
+    await this.emptier.empty(slots, reopen).catch(async (error: unknown) => {
       if (isStop(error) || isAnswered(error)) await reopen()
       if (isStop(error)) await this.finishEmptied(begun)
       throw error
@@ -380,109 +369,8 @@ export class SlotMover {
         chunkBytes += slotBytes
       }
     }
-    if (chunkBytes > this.watch.limitBytes) for (const slot of slots) this.heavy.add(slot)
+    if (chunkBytes > this.watch.limitBytes) for (const slot of slots) this.emptier.heavy.add(slot)
     return large
-  }
-
-  /**
-   * Opens slots at the target. That comes before MIGRATING at the source: the other way round, a client redirected by ASK would be sent
-   * back by MOVED.
-   * @returns the slots that the target owns already
-   */
-  private async import(slots: readonly number[]): Promise<ReadonlySet<number>> {
-    const atTarget = await this.setImporting(slots)
-    const owned = new Set(slots.filter((_, i) => atTarget[i]?.includes('already the owner') === true))
-    const refusedAt = slots.findIndex((slot, i) => atTarget[i] !== undefined && !owned.has(slot))
-    if (refusedAt === -1) return owned
-    await this.closeUnused(slots.filter((slot, i) => atTarget[i] === undefined && !this.halfMoved.has(slot)))
-    throw this.refusalOf(atTarget[refusedAt]!, this.target, slots[refusedAt]!)
-  }
-
-  /**
-   * Redis refuses a slot while it deletes what an atomic migration has left of it, so this waits for that.
-   * @returns the error of each slot, if any
-   */
-  private async setImporting(slots: readonly number[]): Promise<(Bytes | undefined)[]> {
-    const endsAt = performance.now() + TRIM_MS
-    for (;;) {
-      const errors = await setSlots(this.target, slots, ['IMPORTING', this.move.sourceId])
-      if (
-        !errors.some((error) => error?.includes('pending trim job')) ||
-        performance.now() > endsAt ||
-        this.context.signal?.aborted === true
-      )
-        return errors
-      await delay(TRIM_POLL_MS)
-    }
-  }
-
-  /**
-   * Tells the source to redirect clients. It refuses slots that it no longer owns; these are closed at the target again.
-   * @returns the refused slots and why, if there are any
-   */
-  private async migrate(
-    slots: readonly number[],
-  ): Promise<{ readonly slots: ReadonlySet<number>; readonly refusal: TribRefusal } | undefined> {
-    const errors = await setSlots(this.source, slots, ['MIGRATING', this.move.targetId])
-    const refused = slots.filter((_, i) => errors[i] !== undefined)
-    if (refused.length === 0) return undefined
-    await this.closeUnused(refused)
-    return {
-      slots: new Set(refused),
-      refusal: this.refusalOf(errors[slots.indexOf(refused[0]!)]!, this.source, refused[0]!),
-    }
-  }
-
-  /**
-   * Closes slots at the target. A slot of which it has keys stays open, even if they are only copies that could not be deleted because the
-   * source didn't confirm that it has the keys: resume and rollback look for such keys in open slots.
-   */
-  private async closeUnused(slots: readonly number[]): Promise<void> {
-    const counts = await countKeys(this.target, slots)
-    await setSlots(
-      this.target,
-      slots.filter((_, i) => counts[i] === 0),
-      ['STABLE'],
-    )
-  }
-
-  private async moveKeys(slots: readonly number[], reopen: () => Promise<boolean>): Promise<void> {
-    for (;;) {
-      const left = await countKeys(this.source, slots)
-      const busy = slots.filter((_, i) => left[i]! > 0)
-      // A count of 0 holds only if the source still has the slots open, for otherwise it takes new keys.
-      if (!(await reopen()) && busy.length === 0) return
-      // The slots are open by now, so the source gets no new keys of them: every database that has any is among these.
-      for (const source of await inEachDatabase(this.source)) await this.moveSelected(source, busy)
-    }
-  }
-
-  private async moveSelected(source: TribNode, slots: readonly number[]): Promise<void> {
-    const counts = await countSelected(source, slots)
-    const busy = slots.filter((_, i) => counts[i]! > 0)
-    if (busy.length === 0) return
-    const keys = await keysInSlots(
-      source,
-      busy,
-      busy.map(() => FETCH_KEYS),
-    )
-    await (await this.keyMoverFor(source)).move(keys, { areLight: !busy.some((slot) => this.heavy.has(slot)) })
-  }
-
-  private async keyMoverFor(source: TribNode): Promise<KeyMover> {
-    const known = this.keyMovers.get(source.database)
-    if (known !== undefined) return known
-    const mover = new KeyMover(
-      {
-        source,
-        target: await this.target.inDatabase(source.database),
-        targetAddress: this.targetAddress,
-        owner: 'source',
-      },
-      this.context,
-    )
-    this.keyMovers.set(source.database, mover)
-    return mover
   }
 
   /**
@@ -492,19 +380,10 @@ export class SlotMover {
   private async handOver(ours: readonly number[], all: readonly number[]): Promise<void> {
     // A node that takes a slot raises its epoch. One that was replaced would win its whole shard back with that.
     await Promise.all([this.guard.confirm(), this.sourceGuard.confirm()])
-    const atTarget = await takeSlots(this.target, ours, this.move.targetId)
-    atTarget.forEach((error, i) => this.refuseError(error, this.target, ours[i]!))
+    await this.states.take(ours)
     await tellNewOwner(all, this.move, this.context).finally(() => this.sourceGuard.confirmHandedOver(all))
     await this.telling
     this.telling = tellOthers(all, this.move, this.context)
-  }
-
-  private refuseError(error: Bytes | undefined, node: TribNode, slot: number): void {
-    if (error !== undefined) throw this.refusalOf(error, node, slot)
-  }
-
-  private refusalOf(error: Bytes, node: TribNode, slot: number): TribRefusal {
-    return new TribRefusal('MOVE_FAILED', [moveMessages.slotChangeRefused(node.name, slot, error)])
   }
 }
 

@@ -1,4 +1,4 @@
-import { rangesOf, rangesText } from '../../shared/slots.ts'
+import { sortedRanges, rangesText } from '../../shared/slots.ts'
 import { moveMessages } from '../messages/move.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
@@ -59,7 +59,7 @@ export class SourceGuard {
     const successor =
       takeoverIn({ replicas }, this.ends.sourceId).successor ?? replicas.find((one) => this.hasWonAndLeft(one))
     if (successor === undefined) return
-    const ranges = rangesText(rangesOf(slots.toSorted((a, b) => a - b)))
+    const ranges = rangesText(sortedRanges(slots))
     throw new TribRefusal('MOVE_FAILED', [
       moveMessages.sourceReplaced(this.source.name, successor.name),
       moveMessages.lateWritesLost(successor.name, ranges),

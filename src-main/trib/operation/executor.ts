@@ -1,7 +1,7 @@
 import { dropLeftCopies } from '../mover/copies.ts'
 import type { SplitKeys } from '../mover/split-keys.ts'
 import type { Step } from '../plan/step.ts'
-import { normalRanges, rangesOf } from '../../shared/slots.ts'
+import { normalRanges, sortedRanges } from '../../shared/slots.ts'
 import { tribMessages } from '../messages/trib.ts'
 import { verifyMessages } from '../messages/verify.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -162,7 +162,7 @@ export class Executor {
       this.journal.append({
         record: 'slots',
         step: index,
-        ranges: rangesOf([...slots].sort((a, b) => a - b)),
+        ranges: sortedRanges(slots),
         ...copies,
       })
     // Keys that a node gets after a step was settled are not copies.

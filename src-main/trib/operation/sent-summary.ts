@@ -2,7 +2,7 @@ import { asciiLower, asciiUpper } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { commandText } from '../../client/commands/command-text.ts'
 import { isKnownToLook } from '../../client/commands/command-effect.ts'
-import { rangesOf, rangesText } from '../../shared/slots.ts'
+import { sortedRanges, rangesText } from '../../shared/slots.ts'
 import { plural } from '../../shared/plural.ts'
 import type { SentCommands } from '../trib-node.ts'
 
@@ -130,8 +130,7 @@ function keyCountOf(command: readonly Bytes[]): number {
 }
 
 function lineOf({ node, words, times, keyCount, slots }: Group): string {
-  if (slots.length > 0)
-    return `${node}> CLUSTER SETSLOT ${rangesText(rangesOf([...new Set(slots)].sort((a, b) => a - b)))} ${words}`
+  if (slots.length > 0) return `${node}> CLUSTER SETSLOT ${rangesText(sortedRanges(slots))} ${words}`
   if (words === 'EVAL')
     return `${node}> EVAL: the script that hands slots over, ${keyCount === 1 ? 'once' : `${keyCount} times`}`
   if (words === 'EVALSHA')

@@ -1,7 +1,7 @@
 import type { LoadedNode } from '../cluster-view.ts'
 import type { JournalState } from '../operation/journal-record.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
-import { rangesOf, slotsOf, rangesText } from '../../shared/slots.ts'
+import { sortedRanges, slotsOf, rangesText } from '../../shared/slots.ts'
 import { preflightMessages } from '../messages/preflight.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseLosingNode } from '../safe-deletion.ts'
@@ -41,9 +41,7 @@ export function refuseMergingClusters(views: readonly LoadedNode[]): void {
 export async function refuseServingNode(node: TribNode, comingBack: ReadonlySet<number> = new Set()): Promise<void> {
   const slots = slotsOf((await node.view()).myself.slotRanges).filter((slot) => !comingBack.has(slot))
   if (slots.length === 0) return
-  throw new TribRefusal('NODE_HAS_SLOTS', [
-    preflightMessages.gotSlots(node.name, rangesText(rangesOf(slots.sort((a, b) => a - b)))),
-  ])
+  throw new TribRefusal('NODE_HAS_SLOTS', [preflightMessages.gotSlots(node.name, rangesText(sortedRanges(slots)))])
 }
 
 /**

@@ -16,7 +16,7 @@ import { planBelief, planRivalClaims, planStray, planTelling } from '../plan/fix
 import { planOpenSlot } from '../plan/fix/open-slot.ts'
 import type { Repair, SlotFact } from '../plan/fix/slot-fact.ts'
 import { ownersFirst, planCoverage } from '../plan/fix/uncovered-slots.ts'
-import { rangesOf, countSlots, rangesText, slotsOf } from '../../shared/slots.ts'
+import { sortedRanges, countSlots, rangesText, slotsOf } from '../../shared/slots.ts'
 import { repairMessages } from '../messages/repair.ts'
 import type { Step } from '../plan/step.ts'
 import { weakerPrimaryIds } from '../preflight/new-owners.ts'
@@ -287,7 +287,7 @@ class FixRun {
     if (repairs.length === 0) return
     const { onEvent, confirm, isDryRun } = this.request
     onEvent({ kind: 'note', text: found })
-    onEvent({ kind: 'note', text: rangesText(rangesOf(repairs.flatMap(({ slots }) => slots).sort((a, b) => a - b))) })
+    onEvent({ kind: 'note', text: rangesText(sortedRanges(repairs.flatMap(({ slots }) => slots))) })
     if (isDryRun !== true && confirm !== undefined && !(await confirm(`${question} (type 'yes' to accept): `))) {
       this.refusals.push(`${found} left as they are.`)
       return

@@ -1,5 +1,5 @@
 import type { Message } from '../../shared/message.ts'
-import { rangesOf, rangesText } from '../../shared/slots.ts'
+import { sortedRanges, rangesText } from '../../shared/slots.ts'
 import { verifyMessages } from '../messages/verify.ts'
 import type { ComparisonContext } from './comparison.ts'
 import { reachable, shardMembers } from './holders.ts'
@@ -16,6 +16,6 @@ export async function openSlotWarnings(
     const open = [...myself.importing, ...myself.migrating].map(({ slot }) => slot).filter((slot) => moved.has(slot))
     return myself.role === 'replica' || open.length === 0
       ? []
-      : [verifyMessages.slotsLeftOpen(rangesText(rangesOf(open.sort((a, b) => a - b))), node.name)]
+      : [verifyMessages.slotsLeftOpen(rangesText(sortedRanges(open)), node.name)]
   })
 }

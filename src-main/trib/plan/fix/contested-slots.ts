@@ -1,4 +1,4 @@
-import { type SlotRange, rangesOf, slotsOf } from '../../../shared/slots.ts'
+import { type SlotRange, rangesOf, sortedRanges, slotsOf } from '../../../shared/slots.ts'
 import { repairMessages } from '../../messages/repair.ts'
 import type { SetOwnerStep, Step, TellOwnerStep } from '../step.ts'
 import { gatherSteps, mostKeys, tellAllSteps } from './single-owner.ts'
@@ -98,7 +98,7 @@ export interface WrongBelief {
  * directly.
  */
 export function planBelief({ nodeId, name, ownerId, ownerName, slots, isReplica }: WrongBelief): Repair {
-  const ranges: SlotRange[] = rangesOf([...slots].sort((a, b) => a - b))
+  const ranges: SlotRange[] = sortedRanges(slots)
   const tell: Step[] = isReplica ? [] : [{ do: 'tell-owner', nodeId, ownerId, ranges }]
   return {
     slots,

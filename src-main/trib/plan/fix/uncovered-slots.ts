@@ -1,4 +1,4 @@
-import { rangesOf } from '../../../shared/slots.ts'
+import { sortedRanges } from '../../../shared/slots.ts'
 import { repairMessages } from '../../messages/repair.ts'
 import type { Step } from '../step.ts'
 import { gatherSteps, mostKeys, singleOwnerSteps } from './single-owner.ts'
@@ -62,7 +62,7 @@ function takeRepair({ nodeId, name }: SlotFact, slots: readonly number[], isEmpt
     lines: slots.map((slot) => `>>> Covering slot ${slot} with ${name}`),
     why: isEmpty ? repairMessages.coverEmpty(slots.length, name) : repairMessages.coverWithKeys(slots.length, name),
     risk: isEmpty ? repairMessages.lostKeysStayLost : repairMessages.presentKeysSafe,
-    steps: [{ do: 'set-owner', nodeId, ranges: rangesOf([...slots].sort((a, b) => a - b)) }],
+    steps: [{ do: 'set-owner', nodeId, ranges: sortedRanges(slots) }],
   }
 }
 
