@@ -94,8 +94,11 @@ class CheckedRequest {
   }
 }
 
+/** In Redis, not even `*` matches the empty key (util.c, stringmatchlen). */
 function allowsKey({ keyPatterns }: Selector, key: Bytes, access: number): boolean {
-  return keyPatterns.some((pattern) => (pattern.access & access) === access && pattern.glob.matches(key))
+  return keyPatterns.some(
+    (pattern) => (pattern.access & access) === access && (key === '' ? pattern.text === '' : pattern.glob.matches(key)),
+  )
 }
 
 /** Whether a command reads or writes a key's value, by the key's flags. EXISTS and TYPE do neither (ACLSelectorCheckKey). */

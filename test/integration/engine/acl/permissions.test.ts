@@ -47,6 +47,11 @@ describe.each(KINDS)('users of %s', (_kind, start) => {
     expect(await connection.ask('ACL', 'WHOAMI')).toBe('$7\r\ndefault\r\n')
   })
 
+  it('needs the right to all keys for the empty key', async () => {
+    expect(await (await as('reader', '+@all', '%R~*')).ask('PTTL', '')).toBe(NO_KEY)
+    expect(await (await as('anybody', '+@all', '~*')).ask('PTTL', '')).toBe(':-2\r\n')
+  })
+
   it('may read and write the keys its patterns say, as each command uses them', async () => {
     const connection = await as('copier', '+@all', '%R~from:*', '%W~to:*')
     expect(await connection.ask('COPY', 'from:1', 'to:1')).toBe(':0\r\n')
