@@ -96,8 +96,15 @@ export async function reshard(): Promise<void> {
 /** @returns the medians of each tool */
 async function inTurn(tools: readonly Tool[], kind: RealKind, shape: Shape): Promise<Measured[]> {
   const runs = tools.map((): Measured[] => [])
-  for (let pair = 0; pair < PAIRS; pair++)
-    for (const [index, tool] of tools.entries()) runs[index]!.push(await measure(tool, kind, shape))
+  for (let pair = 0; pair < PAIRS; pair++) {
+    // Each run gets a new cluster with the same keys. They start together, because a start is mostly waiting.
+    const clusters = await Promise.all(tools.map(() => filledCluster(kind, shape)))
+    try {
+      for (const [index, tool] of tools.entries()) runs[index]!.push(await measure(tool, clusters[index]!, shape))
+    } finally {
+      await Promise.all(clusters.map((cluster) => cluster.stop()))
+    }
+  }
   return runs.map((all) => {
     const of = (name: keyof Measured): number => median(all.map((one) => one[name]))
     return {
@@ -109,37 +116,39 @@ async function inTurn(tools: readonly Tool[], kind: RealKind, shape: Shape): Pro
   })
 }
 
-/** Each run gets a new cluster with the same keys. */
-async function measure(tool: Tool, kind: RealKind, shape: Shape): Promise<Measured> {
+function slotsPerSourceOf({ keyCount, keysPerSlot, sourceCount }: Shape): number {
+  return Math.floor(keyCount / keysPerSlot / sourceCount)
+}
+
+async function filledCluster(kind: RealKind, shape: Shape): Promise<TribCluster> {
   const cluster = await TribCluster.start(kind, { primaries: 4, extra: ['--cluster-node-timeout', '15000'] })
+  const sources = cluster.nodes.slice(0, shape.sourceCount)
+  await Promise.all(sources.map((node, place) => fill(node, place * SLOTS_PER_NODE, slotsPerSourceOf(shape), shape)))
+  await until('its cli finds the cluster whole', async () => (await cluster.redisCliCheck()).code === 0)
+  return cluster
+}
+
+async function measure(tool: Tool, cluster: TribCluster, shape: Shape): Promise<Measured> {
   const { nodes, ids } = cluster
-  const slotsPerSource = Math.floor(shape.keyCount / shape.keysPerSlot / shape.sourceCount)
-  const slotCount = slotsPerSource * shape.sourceCount
-  try {
-    const sources = nodes.slice(0, shape.sourceCount)
-    await Promise.all(sources.map((node, place) => fill(node, place * SLOTS_PER_NODE, slotsPerSource, shape)))
-    await until('its cli finds the cluster whole', async () => (await cluster.redisCliCheck()).code === 0)
-    const ends = ['--cluster-from', ids.slice(0, shape.sourceCount).join(), '--cluster-to', ids[TARGET]!]
-    const before = await Promise.all(nodes.map(processorSeconds))
-    const startedAt = performance.now()
-    const { code, stderr } = await tool(cluster, [
-      'reshard',
-      cluster.address(0),
-      ...ends,
-      '--cluster-slots',
-      String(slotCount),
-      '--cluster-yes',
-    ])
-    const seconds = (performance.now() - startedAt) / 1000
-    const used = (await Promise.all(nodes.map(processorSeconds))).map((after, index) => after - before[index]!)
-    const arrived = await nodes[TARGET]!.call('dbsize')
-    if (code !== 0 || arrived !== slotCount * shape.keysPerSlot)
-      throw new Error(`exit ${code}, and ${String(arrived)} keys arrived: ${stderr}`)
-    const serverSeconds = used.reduce((sum, one) => sum + one)
-    return { seconds, serverSeconds, targetSeconds: used[TARGET]!, busiestSeconds: Math.max(...used) }
-  } finally {
-    await cluster.stop()
-  }
+  const slotCount = slotsPerSourceOf(shape) * shape.sourceCount
+  const ends = ['--cluster-from', ids.slice(0, shape.sourceCount).join(), '--cluster-to', ids[TARGET]!]
+  const before = await Promise.all(nodes.map(processorSeconds))
+  const startedAt = performance.now()
+  const { code, stderr } = await tool(cluster, [
+    'reshard',
+    cluster.address(0),
+    ...ends,
+    '--cluster-slots',
+    String(slotCount),
+    '--cluster-yes',
+  ])
+  const seconds = (performance.now() - startedAt) / 1000
+  const used = (await Promise.all(nodes.map(processorSeconds))).map((after, index) => after - before[index]!)
+  const arrived = await nodes[TARGET]!.call('dbsize')
+  if (code !== 0 || arrived !== slotCount * shape.keysPerSlot)
+    throw new Error(`exit ${code}, and ${String(arrived)} keys arrived: ${stderr}`)
+  const serverSeconds = used.reduce((sum, one) => sum + one)
+  return { seconds, serverSeconds, targetSeconds: used[TARGET]!, busiestSeconds: Math.max(...used) }
 }
 
 function fill(
