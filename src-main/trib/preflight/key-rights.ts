@@ -12,13 +12,22 @@ import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
 
+/** TYPE would pass with either right. PEXPIRE needs the right to write, and fails at its argument before it does. */
+const PROBES = {
+  read: [['PTTL']],
+  move: [['PTTL'], ['PEXPIRE', 'slotscope:probe']],
+} as const
+
+type Access = keyof typeof PROBES
+
 /**
  * Refuses if this user's key patterns leave out a key of these slots. A move key by key would stop there, with the slot open.
  * @throws TribRefusal TARGET_REFUSES, ConnectFailure
  */
 export async function refuseForbiddenKeys(source: TribNode, target: TribNode, slots: readonly number[]): Promise<void> {
   const limited: TribNode[] = []
-  for (const node of [source, target]) if (await hasKeyPatterns(node)) limited.push(node)
+  // No pattern matches the empty key, not even `%R~*`. Only the right to all keys lets a user at it.
+  for (const node of [source, target]) if ((await firstForbidden(node, [''], 'read')) !== undefined) limited.push(node)
   if (limited.length === 0) return
   for (const database of await inEachDatabase(source)) {
     const counts = await countSelected(database, slots)
@@ -29,7 +38,8 @@ export async function refuseForbiddenKeys(source: TribNode, target: TribNode, sl
 
 /** Whether this user may read only some keys. @throws ConnectFailure */
 export async function hasKeyPatterns(node: TribNode): Promise<boolean> {
-  return (await firstForbidden(node, [`slotscope:probe:${randomBytes(8).toString('hex')}`])) !== undefined
+  // No prefix of ours, which a pattern such as `~s*` would cover.
+  return (await firstForbidden(node, [`\x01${randomBytes(8).toString('hex')}\x01`], 'read')) !== undefined
 }
 
 /**
@@ -86,17 +96,21 @@ function lackOfRight(command: string, target: TribNode): TribRefusal {
 
 async function refuseForbidden(nodes: readonly TribNode[], keys: readonly Bytes[]): Promise<void> {
   for (const node of nodes) {
-    const key = await firstForbidden(node, keys)
+    const key = await firstForbidden(node, keys, 'move')
     if (key !== undefined)
       throw new TribRefusal('TARGET_REFUSES', [preflightMessages.keyForbidden(keyText(key), node.name)])
   }
 }
 
 /** A server checks the user's rights before it redirects. */
-async function firstForbidden(node: TribNode, keys: readonly Bytes[]): Promise<Bytes | undefined> {
-  const replies = await sendInPortions(
-    node,
-    keys.map((key) => ['TYPE', key]),
-  )
-  return keys[replies.findIndex((reply) => reply.type === 'error' && /^NOPERM .*access .*key/s.test(reply.message))]
+async function firstForbidden(node: TribNode, keys: readonly Bytes[], access: Access): Promise<Bytes | undefined> {
+  for (const [command, ...rest] of PROBES[access]) {
+    const replies = await sendInPortions(
+      node,
+      keys.map((key) => [command, key, ...rest]),
+    )
+    const at = replies.findIndex((reply) => reply.type === 'error' && /^NOPERM .*access .*key/s.test(reply.message))
+    if (at !== -1) return keys[at]
+  }
+  return undefined
 }

@@ -177,6 +177,28 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a change of a cluster', () =>
     expect([await openSlots(cluster.nodes), await slotsAt(source)]).toEqual([[], '0-5460'])
   })
 
+  it.for(['redis-server', 'redis-8.8', 'valkey-9'] as const)(
+    'opens no slot on %s for a user who may only read or only write its keys',
+    async (kind, { skip }) => {
+      skip(isKindMissing(kind, 'key patterns'))
+      const { cluster, source } = await threePrimaries(kind)
+      await fill(source, namesIn(2000, 50), 'value')
+      const moveWith = async (...patterns: string[]) => {
+        for (const node of cluster.nodes)
+          await node.call('acl', 'setuser', 'some', 'reset', 'on', '>secret', ...patterns, '&*', '+@all')
+        return cluster.trib(...reshard(cluster, '--migration', 'keys', '--user', 'some', '-a', 'secret'))
+      }
+      for (const pattern of ['%R~*', '%W~*', '~s*'])
+        expect(await moveWith(pattern), pattern).toMatchObject({
+          code: 1,
+          stderr: expect.stringContaining('may not access the key key:'),
+        })
+      expect([await openSlots(cluster.nodes), await slotsAt(source)]).toEqual([[], '0-5460'])
+      expectSuccess(await moveWith('%RW~*'))
+      expect(await source.call('dbsize')).toBe(0)
+    },
+  )
+
   it('opens no slot for a user who may not run RESTORE-ASKING', async () => {
     const { cluster, source } = await threePrimaries('redis-7.4')
     await writeMixed(source, namesIn(2000, 500))
