@@ -12,8 +12,6 @@ const MIN_SLOTS = 8
 const TARGET_MS = 250
 /** In open slots clients pay for ASK, so not too many keys are in open slots at once. */
 const MAX_KEYS = 128_000
-/** So many keys move in a moment, whatever the throttle. */
-const MIN_KEYS = 1000
 
 /**
  * Chooses how many slots change their state together. Every slot that is handed over is broadcast to all nodes, which costs more the more
@@ -49,7 +47,8 @@ export class ChunkSize {
 /**
  * Cuts a move into chunks: many slots in each while they are empty, few when they are full. Keeps the order of the slots.
  * @param size is read anew for each chunk
- * @param keysPerSecond the throttle. A chunk has a second's worth of keys, because a stop finishes the open slots at full speed.
+ * @param keysPerSecond the throttle. A chunk has a second's worth of keys, because a stop finishes the open slots at full speed, and
+ * because a failover hides the keys of slots that wait for their hand-over.
  */
 export function* chunksOf(
   slots: readonly number[],
@@ -60,7 +59,7 @@ export function* chunksOf(
   let first = 0
   let keys = 0
   for (let i = 0; i < slots.length; i++) {
-    const mostKeys = Math.max(MIN_KEYS, Math.min(keysPerSecond() ?? MAX_KEYS, MAX_KEYS))
+    const mostKeys = Math.min(keysPerSecond() ?? MAX_KEYS, MAX_KEYS)
     const isFull = i > first && (i - first >= size.current || keys + counts[i]! > mostKeys)
     if (isFull) {
       yield { slots: slots.slice(first, i), counts: counts.slice(first, i) }

@@ -109,6 +109,11 @@ describe('chunks of slots', () => {
     ])
   })
 
+  it('have the keys of one second at a low throttle, or one slot', () => {
+    const chunks = chunksOf([1, 2, 3, 4], [20, 20, 400, 20], { current: 256 }, () => 50)
+    expect([...chunks].map(({ slots }) => slots)).toEqual([[1, 2], [3], [4]])
+  })
+
   it('lose no slot', () => {
     const counts = Array.from({ length: 1000 }, (_, i) => (i * 7919) % 3000)
     expect(sizes(counts).reduce((sum, size) => sum + size, 0)).toBe(1000)
