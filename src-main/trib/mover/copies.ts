@@ -128,7 +128,7 @@ function doubtDeletions(slots: readonly number[], owner: TribNode, { verificatio
   if (slots.length === 0) return
   const text = moveMessages.deletedMayBeBack(owner.name, rangesText(sortedRanges(slots)))
   if (verification === undefined) onEvent({ kind: 'warning', text })
-  else verification.doubt(text)
+  else verification.doubtForGood(text)
 }
 
 /** Others may have given a slot to a third node since. Nothing tells copies of its keys then, and a repair brings them to that node. */

@@ -76,8 +76,8 @@ export async function fix(request: FixRequest): Promise<FixResult> {
   const { outcome, advice, unlinked = [] } = await rejoinMovedNodes(request)
   if (outcome === 'planned') return { findings: [], repairCount: 0, refusals: [] }
   try {
-    const splits = await dropJournalledCopies(request)
-    const result = await verifyingRepair(request, (verified) => repairAll(verified, splits))
+    const { splits, hasDoubts } = await dropJournalledCopies(request)
+    const result = await verifyingRepair(request, (verified) => repairAll(verified, splits), hasDoubts)
     const unsynced = outcome === 'done' && unlinked.length === 0 ? await failedSyncs(request) : unlinked
     if (unsynced.length > 0) throw new TribRefusal('NOT_SYNCED', unsynced)
     return { ...result, repairCount: result.repairCount + Number(outcome === 'done') }

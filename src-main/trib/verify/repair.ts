@@ -12,11 +12,13 @@ import { SAMPLE_SIZE } from './scope.ts'
 /**
  * `fix` is a series of operations, and between two of them keys may lie where they don't belong. This verifies the series as a whole: no key
  * is gone, and unless a repair was refused, none is left where clients can't reach it.
+ * @param hasDoubts whether the user was warned of something before the series
  * @throws TribRefusal KEYS_MISSING, and whatever `repair` throws
  */
 export async function verifyingRepair<R extends ChangeRequest, T extends { readonly refusals: readonly Message[] }>(
   request: R,
   repair: (request: R) => Promise<T>,
+  hasDoubts = false,
 ): Promise<T> {
   if (request.isDryRun === true) return repair(request)
   const members = await withLoadedCluster(request, async (view) => plannedNodes(view))
@@ -45,7 +47,7 @@ export async function verifyingRepair<R extends ChangeRequest, T extends { reado
     request.onEvent({
       kind: 'verified',
       ...verified,
-      isComplete: verified.isComplete && result.refusals.length + doubted.length === 0,
+      isComplete: verified.isComplete && !hasDoubts && result.refusals.length + doubted.length === 0,
     })
     return result
   } catch (error) {

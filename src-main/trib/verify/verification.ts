@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Message } from '../../shared/message.ts'
+import { english, type Message } from '../../shared/message.ts'
 import type { Arrived, TribEvent, Verified } from '../event.ts'
 import type { OperationContext, OperationVerification } from '../operation/operation-context.ts'
 import { settle } from '../operation/settle.ts'
@@ -194,9 +194,9 @@ class Verification implements OperationVerification {
     return this.lastingDoubts.size > 0
   }
 
-  doubtForGood(text: string): void {
-    if (this.lastingDoubts.has(text)) return
-    this.lastingDoubts.add(text)
+  doubtForGood(text: Message): void {
+    if (this.lastingDoubts.has(english(text))) return
+    this.lastingDoubts.add(english(text))
     this.doubt(text)
     this.save(false)
   }

@@ -57,11 +57,11 @@ describeOn(['redis-6.2', 'redis-7.4'], 'a killed move whose source has failed ov
           new RegExp(`^${cluster.ids[0]!} \\S+ master .* 0-`, 'm').test(await target.text('cluster', 'nodes')),
         30_000,
       )
-      expectSuccess(
-        await (then === 'fix'
-          ? cluster.trib('fix', cluster.address(2), '--yes')
-          : cluster.trib(then, await unfinished(cluster), '--throttle', '100000', '--pipeline', '200')),
-      )
+      const finished = await (then === 'fix'
+        ? cluster.trib('fix', cluster.address(2), '--yes')
+        : cluster.trib(then, await unfinished(cluster), '--throttle', '100000', '--pipeline', '200'))
+      expectSuccess(finished)
+      expect(finished.stdout).toMatch(/may be back[^]*Not fully verified/)
       expect([await keysOfSlots(source, [SLOT]), await keysOfSlots(target, [SLOT])].sort()).toEqual([0, KEY_COUNT])
       if (then !== 'fix') await expectServed(then === 'resume' ? target : source, [SLOT], KEY_COUNT)
       expect(await target.text('cluster', 'info')).toContain('cluster_state:ok')

@@ -59,7 +59,9 @@ describe.each(CASES)(
           const owner: TestNode = then === 'resume' ? target : successor
           expect(await keysOfSlots(owner, slots)).toBe(slots.length * LISTS)
           expect(await openSlots([successor, target])).toEqual([])
-          expectSuccess(await cluster.trib(then, operation))
+          const again = await cluster.trib(then, operation)
+          expectSuccess(again)
+          expect(again.stdout).toMatch(/may be back[^]*Not fully verified/)
 
           await Promise.all(
             cluster.nodes
