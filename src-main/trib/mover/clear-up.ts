@@ -58,7 +58,7 @@ async function clearOnce(planned: SlotMove, context: StepContext): Promise<boole
   // A node that is loading, or that takes the cluster for down, answers no question about keys.
   for (const { info } of [await source.view(), await target.view()])
     if (info.get('cluster_state') !== 'ok') return false
-  await dropLeftCopies(move.sourceId, context)
+  await dropLeftCopies(move, context)
   if (isReplaced) await reopenAtSuccessor(move, { ...context, touched: sortedRanges(move.slots) })
   else await settleDoubledKeys(move, source, target, context)
   return true

@@ -5,7 +5,7 @@ import { infoOf } from '../import/live/info-of.ts'
 import { moveMessages } from '../messages/move.ts'
 import type { CopiedSlots } from '../operation/journal-record.ts'
 import type { StepContext } from '../operation/operation-context.ts'
-import { presentPrimary } from '../operation/present-primary.ts'
+import { type Ends, presentPrimary } from '../operation/present-primary.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { sortedRanges, rangesText, slotsOf } from '../../shared/slots.ts'
 import { answeredBy, dropCopies, dropKept } from '../safe-deletion.ts'
@@ -13,6 +13,7 @@ import { serverFacts } from '../../client/server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 import { compareBusyKeys } from './busy-keys.ts'
 import { sendDoubledOn } from './doubled-keys.ts'
+import { followSources } from './follow-source.ts'
 import { countKeys, countSelected, keysInSlots, setEverySlot } from './slot-commands.ts'
 import { splitDetails, splitHeadline, type SplitKeys } from './split-keys.ts'
 
@@ -22,16 +23,19 @@ const MORE_KEYS = 16
 /**
  * Deletes the copies that a killed process left at a node that is importing their slots. The journal only says where to look: a copy is
  * deleted only after its key was seen at the slot's owner, or after its value was saved to disk.
+ * @param ends the present primaries. Either may have the copies, since a rollback moves the other way.
  * @returns the keys that turned out to be no copies
  * @throws TribRefusal, ConnectFailure
  */
-export async function dropLeftCopies(ownerId: string, context: StepContext): Promise<SplitKeys[]> {
+export async function dropLeftCopies(ends: Ends, context: StepContext): Promise<SplitKeys[]> {
   const { copied } = context
   if (copied === undefined) return []
   const splits: SplitKeys[] = []
   const holderId = await presentPrimary(copied.nodeId, context)
   const holder = await context.nodes.get(holderId)
+  const ownerId = holderId === ends.sourceId ? ends.targetId : ends.sourceId
   const named = new Set(slotsOf(copied.ranges))
+  await followSources(holderId, context)
   if (holderId !== ownerId && (holderId !== copied.nodeId || (await hasBeenReplica(holder, copied)))) {
     await importAgain(holder, ownerId, await stillAt(await context.nodes.get(ownerId), [...named]))
   }
@@ -77,10 +81,7 @@ export async function dropLeftCopies(ownerId: string, context: StepContext): Pro
  * keys themselves. Makes the new source send clients there, and finds the keys that it has served with another value meanwhile.
  * @throws TribRefusal, ConnectFailure
  */
-export async function reopenAtSuccessor(
-  { sourceId, targetId }: Pick<SlotMove, 'sourceId' | 'targetId'>,
-  context: StepContext,
-): Promise<SplitKeys[]> {
+export async function reopenAtSuccessor({ sourceId, targetId }: Ends, context: StepContext): Promise<SplitKeys[]> {
   const [owner, holder] = (await context.nodes.all([sourceId, targetId])) as [TribNode, TribNode]
   const { slotRanges, migrating } = (await owner.view()).myself
   const [touched, owned] = [new Set(slotsOf(context.touched)), new Set(slotsOf(slotRanges))]
@@ -124,7 +125,11 @@ export async function reopenForgotten(
 }
 
 /** For slots that their owner has served without knowing that some keys were elsewhere. Nothing shows which of those clients have deleted. */
-function doubtDeletions(slots: readonly number[], owner: TribNode, { verification, onEvent }: StepContext): void {
+export function doubtDeletions(
+  slots: readonly number[],
+  owner: TribNode,
+  { verification, onEvent }: StepContext,
+): void {
   if (slots.length === 0) return
   const text = moveMessages.deletedMayBeBack(owner.name, rangesText(sortedRanges(slots)))
   if (verification === undefined) onEvent({ kind: 'warning', text })

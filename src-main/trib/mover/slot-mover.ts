@@ -13,7 +13,7 @@ import { keySizes } from './key-sizes.ts'
 import { ChunkLimit } from './chunk-limit.ts'
 import { clockDifferenceMs } from './clock-difference.ts'
 import { clearUp } from './clear-up.ts'
-import { formerHistoryOf, reopenForgotten } from './copies.ts'
+import { doubtDeletions, formerHistoryOf, reopenForgotten } from './copies.ts'
 import { FailoverGuard } from './failover-guard.ts'
 import { tellNewOwner, tellOthers } from './hand-over.ts'
 import { migrationAddress, refuseOldAuthentication } from './migration-address.ts'
@@ -219,9 +219,16 @@ export class SlotMover {
    * Notes the slots of which the target has no key: whatever it gets of them from now on are copies. It must be importing them, because
    * Redis 8.4 and later hide stray keys until then.
    */
-  private async noteCopies(slots: readonly number[]): Promise<void> {
+  private async noteCopies(slots: readonly number[], owned: ReadonlySet<number>): Promise<void> {
     const counts = await countKeys(this.target, slots)
-    for (const [i, slot] of slots.entries()) if (counts[i]! > 0) this.halfMoved.add(slot)
+    const unexpected = slots.filter((slot, i) => counts[i]! > 0 && !this.halfMoved.has(slot))
+    // Whatever has left these keys there, the source has served their slots without them.
+    doubtDeletions(
+      unexpected.filter((slot) => !owned.has(slot)),
+      this.source,
+      this.context,
+    )
+    for (const slot of unexpected) this.halfMoved.add(slot)
     this.copied = slots.filter((slot) => !this.halfMoved.has(slot))
     if (this.copied.length > 0) this.context.touch(this.copied, { copiesAt: this.move.targetId, ...this.marks })
   }
@@ -236,7 +243,7 @@ export class SlotMover {
     const owned = await this.states.import(slots, this.halfMoved)
     const begun = { chunk, owned, opened: new Set<number>(), importMs: performance.now() - startedAt }
     try {
-      await this.noteCopies(slots)
+      await this.noteCopies(slots, owned)
       await this.copier?.copy(
         slots.flatMap((slot, i) =>
           owned.has(slot) || large.has(slot) || this.halfMoved.has(slot) ? [] : [{ slot, keyCount: counts[i]! }],

@@ -13,7 +13,7 @@ import type { JournalRecord, JournalState } from './journal-record.ts'
 import { failedRecord } from './journal.ts'
 import { runInLanes, type NumberedMove } from './move-lanes.ts'
 import type { OperationContext, StepContext } from './operation-context.ts'
-import { presentPrimary } from './present-primary.ts'
+import { presentEnds } from './present-primary.ts'
 
 /** Takes the records of an operation. A record is stored before what it announces is done. */
 export interface RecordSink {
@@ -91,7 +91,7 @@ export class Executor {
       if (step.do === 'move-slots')
         splits.push(
           ...(await this.failing(index, async () =>
-            dropLeftCopies(await presentPrimary(step.sourceId, this.context), this.stepContext(index)),
+            dropLeftCopies(await presentEnds(step, this.context), this.stepContext(index)),
           )),
         )
     }

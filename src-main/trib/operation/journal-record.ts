@@ -135,7 +135,6 @@ export function readJournalText(text: string): JournalState | undefined {
         for (const [index, step] of header.plan.steps.entries())
           if (step.do === 'move-slots' || step.do === 'import-keys' || undone.has(index)) done.delete(index)
         undone.clear()
-        copies.clear()
         isRollingBack = false
         break
       case 'rolling-back':

@@ -9,7 +9,7 @@ import { listAllJournals } from './journal.ts'
 import type { CopiedSlots, JournalState } from './journal-record.ts'
 
 /*
- * A move that was interrupted may have left copies at its target. Only its journal tells them from keys that have moved, so a repair or
+ * A move that was interrupted may have left copies at its target, and a rollback at the source. Only its journal tells them from keys that have moved, so a repair or
  * another move would bring back what clients have deleted or changed since.
  */
 
@@ -26,7 +26,10 @@ export async function stepsWithCopies(
   for (const [index, copied] of copies) {
     const step = plan.steps[index]
     if (step?.do !== 'move-slots') continue
-    const [owner, holder] = [step.sourceId, copied.nodeId].map((nodeId) => primaryFor(nodeId, plan, view))
+    const [source, target, holder] = [step.sourceId, step.targetId, copied.nodeId].map((nodeId) =>
+      primaryFor(nodeId, plan, view),
+    )
+    const owner = holder === source ? target : source
     if (owner !== undefined && holder !== undefined && owner !== holder && (await mayHold(holder, copied)))
       found.push(index)
   }

@@ -1,4 +1,6 @@
+import { slotsOf } from '../../shared/slots.ts'
 import { tribMessages } from '../messages/trib.ts'
+import type { MoveSlotsStep } from '../plan/step.ts'
 import type { OperationContext } from './operation-context.ts'
 import { waitFor } from './wait-joined.ts'
 
@@ -33,6 +35,39 @@ export async function presentPrimary(nodeId: string, context: Nodes, takeoverMs 
 export async function hasJoinedOtherShard(nodeId: string, context: Nodes): Promise<boolean> {
   const presentId = await presentPrimary(nodeId, context)
   return presentId !== nodeId && context.nodes.primaryIds.includes(presentId)
+}
+
+/** The nodes that have the two roles of a move by now, which may have changed in a failover. */
+export interface Ends {
+  readonly sourceId: string
+  readonly targetId: string
+}
+
+/** @throws as `presentPrimary` does */
+export async function presentEnds(step: MoveSlotsStep, context: Nodes): Promise<Ends> {
+  const [sourceId, targetId] = await Promise.all([
+    presentPrimary(step.sourceId, context),
+    presentPrimary(step.targetId, context),
+  ])
+  return {
+    sourceId: (sourceId === targetId && (await successorOfSource(step, targetId, context))) || sourceId,
+    targetId,
+  }
+}
+
+/** A source that returns after a failover may follow the target, as on Valkey, although its replica still has slots to give. */
+async function successorOfSource(
+  { sourceId, ranges }: MoveSlotsStep,
+  targetId: string,
+  { nodes }: Nodes,
+): Promise<string | undefined> {
+  const wanted = new Set(slotsOf(ranges))
+  const replicaIds = nodes.members.filter(({ primaryId }) => primaryId === sourceId).map(({ nodeId }) => nodeId)
+  const { lines } = await (await nodes.get(targetId)).view()
+  return lines.find(
+    ({ nodeId, slotRanges }) =>
+      nodeId !== targetId && replicaIds.includes(nodeId) && slotsOf(slotRanges).some((slot) => wanted.has(slot)),
+  )?.nodeId
 }
 
 async function primaryOf(nodeId: string, { nodes }: Nodes): Promise<string> {

@@ -9,7 +9,7 @@ import { failAfterSplits, type SplitKeys } from '../mover/split-keys.ts'
 import { turnRound } from '../mover/turn-round.ts'
 import { waitUntilReady } from '../mover/wait-until-ready.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
-import { hasJoinedOtherShard, presentPrimary } from '../operation/present-primary.ts'
+import { type Ends, hasJoinedOtherShard, presentEnds, presentPrimary } from '../operation/present-primary.ts'
 import { rangesOf, slotsOf, rangesText } from '../../shared/slots.ts'
 import { stepMessages } from '../messages/step.ts'
 import { tribMessages } from '../messages/trib.ts'
@@ -18,12 +18,6 @@ import { TribRefusal, type TribRefusalCode } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { becomePrimaryAgain, doubtSharedShardId } from './become-primary.ts'
 import { returnReplicas } from './membership.ts'
-
-/** The nodes that have the two roles by now, which may have changed in a failover. */
-interface Ends {
-  readonly sourceId: string
-  readonly targetId: string
-}
 
 /** Moves slots with all their keys while clients keep working. */
 export const moveSlots: StepSpec<MoveSlotsStep> = {
@@ -93,17 +87,20 @@ async function doubtSlotsElsewhere(
   }
 }
 
-/** Ends the migrations, and clears the copies, that an earlier process has left. */
+/** Ends the migrations, and clears the copies, that an earlier process has left. That may have been a rollback, which moves the other way. */
 async function clearMoves(planned: Ends, ends: Ends, context: StepContext): Promise<SplitKeys[]> {
+  const back = { sourceId: ends.targetId, targetId: ends.sourceId }
   await settleLeftMigrations('cancel', ends, context)
-  await settleLeftMigrations('cancel', { sourceId: ends.targetId, targetId: ends.sourceId }, context)
-  return clearKeys(planned, ends, context)
+  await settleLeftMigrations('cancel', back, context)
+  await followSources(back.targetId, context)
+  const splits = await clearKeys(planned, ends, context)
+  return ends.targetId === planned.targetId ? splits : [...splits, ...(await reopenAtSuccessor(back, context))]
 }
 
 /** Leaves each key of the open slots at one node only. */
 async function clearKeys(planned: Ends, ends: Ends, context: StepContext): Promise<SplitKeys[]> {
   await followSources(ends.targetId, context)
-  const splits = await dropLeftCopies(ends.sourceId, context)
+  const splits = await dropLeftCopies(ends, context)
   const hasFailedOver = ends.sourceId !== planned.sourceId && context.touched.length > 0
   return hasFailedOver ? [...splits, ...(await reopenAtSuccessor(ends, context))] : splits
 }
@@ -145,32 +142,6 @@ async function endMoves(
   const started = await closeUnstarted(open, ends, context)
   await moveOn(started, ends, context)
   return { moved, started }
-}
-
-async function presentEnds(step: MoveSlotsStep, context: StepContext): Promise<Ends> {
-  const [sourceId, targetId] = await Promise.all([
-    presentPrimary(step.sourceId, context),
-    presentPrimary(step.targetId, context),
-  ])
-  return {
-    sourceId: (sourceId === targetId && (await successorOfSource(step, targetId, context))) || sourceId,
-    targetId,
-  }
-}
-
-/** A source that returns after a failover may follow the target, as on Valkey, although its replica still has slots to give. */
-async function successorOfSource(
-  { sourceId, ranges }: MoveSlotsStep,
-  targetId: string,
-  { nodes }: StepContext,
-): Promise<string | undefined> {
-  const wanted = new Set(slotsOf(ranges))
-  const replicaIds = nodes.members.filter(({ primaryId }) => primaryId === sourceId).map(({ nodeId }) => nodeId)
-  const { lines } = await (await nodes.get(targetId)).view()
-  return lines.find(
-    ({ nodeId, slotRanges }) =>
-      nodeId !== targetId && replicaIds.includes(nodeId) && slotsOf(slotRanges).some((slot) => wanted.has(slot)),
-  )?.nodeId
 }
 
 /** Why a half-moved slot can't be moved on, although all of it can go back. */

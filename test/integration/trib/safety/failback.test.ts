@@ -1,11 +1,22 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { clusterClient } from '../../../tools/support/cluster-client.ts'
 import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { variants } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
 import { describeOn } from '../on-kinds.ts'
 import { TribCluster } from '../trib-cluster.ts'
-import { expectServed, expectSuccess, fillSlots, keysOfSlots, replicaOf, startMove, unfinished } from './move-lab.ts'
+import {
+  expectServed,
+  expectSuccess,
+  fillSlots,
+  keysOfSlots,
+  replicaOf,
+  startMove,
+  unfinished,
+  forgetEnd,
+  startTrib,
+} from './move-lab.ts'
 
 const SLOT = 5
 const KEY_COUNT = 2000
@@ -107,6 +118,58 @@ describe.skipIf(isKindMissing('redis-7.4', 'a target that fails over'))(
         KEY_COUNT - 1,
       ])
       expectSuccess(await cluster.trib(...move))
+    })
+  },
+)
+
+describe.skipIf(isKindMissing('redis-7.4', 'a killed rollback'))(
+  'a killed rollback that has left copies at the source',
+  () => {
+    it.each([
+      { then: 'fix', failover: 'no node' },
+      { then: 'fix', failover: 'the source' },
+      { then: 'fix', failover: 'the target' },
+      { then: 'rollback', failover: 'the source' },
+      { then: 'rollback', failover: 'the target' },
+    ])('brings back no deleted key in a $then after $failover has failed over', async ({ then, failover }) => {
+      const cluster = await TribCluster.start('redis-7.4', { primaries: 3, replicas: 1 })
+      onTestFinished(() => cluster.stop())
+      const [source, target] = cluster.nodes
+      const [sourceReplica, targetReplica] = [await replicaOf(cluster, 0), await replicaOf(cluster, 1)]
+      await fillSlots(source, [SLOT - 1, SLOT], KEY_COUNT)
+      for (const replica of [sourceReplica, targetReplica])
+        await until('the replica is in sync', () => isSynced(replica), 30_000)
+      expectSuccess(await (await startMove(cluster, `${SLOT - 1}-${SLOT}`)).ended)
+      forgetEnd(cluster, 'reshard')
+      const operation = await unfinished(cluster)
+      await until('the keys have left', async () => (await keysOfSlots(sourceReplica, [SLOT])) === 0)
+
+      const { child, ended } = await startTrib(cluster, 'rollback', operation, '--throttle', String(KEY_COUNT / 5))
+      // The second slot waits for the throttle, and then can't get past its copies.
+      await until('the first slot is back', async () => (await keysOfSlots(target, [SLOT - 1])) === 0, 30_000)
+      await target.call('client', 'pause', 100_000, 'write')
+      await until('copies have arrived', async () => (await keysOfSlots(sourceReplica, [SLOT])) > 1, 30_000)
+      child.kill('SIGKILL')
+      await ended
+      await until('the target has dropped the hand-over', async () =>
+        (await target.text('info', 'clients')).includes('blocked_clients:0'),
+      )
+      await target.call('client', 'unpause')
+      const [deleted, changed] = await source.call('cluster', 'getkeysinslot', SLOT, 2)
+      expect([await target.call('del', deleted), await target.call('set', changed, 'newer')]).toEqual([1, 'OK'])
+      if (failover === 'the source') await failOver(sourceReplica, source)
+      if (failover === 'the target') await failOver(targetReplica, target)
+
+      const { stdout, ...finished } = await (then === 'fix'
+        ? cluster.trib('fix', cluster.address(2), '--yes')
+        : cluster.trib('rollback', operation, '--throttle', '100000'))
+      const client = clusterClient([{ host: '127.0.0.1', port: cluster.nodes[2].port }], { slotsRefreshTimeout: 5000 })
+      onTestFinished(() => client.disconnect())
+      expect(await client.get(changed)).toBe('newer')
+      // A successor of the owner can't tell a deleted key from one that was handed over.
+      if (failover === 'the target') return expect(stdout).toContain('may be back')
+      expectSuccess({ stdout, ...finished })
+      expect(await client.get(deleted)).toBeNull()
     })
   },
 )

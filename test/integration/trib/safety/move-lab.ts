@@ -16,9 +16,23 @@ export interface RunningMove {
 
 /** Begins to move slots from the first node to the second. */
 export function startMove(cluster: TribCluster, ranges: string, ...options: string[]): Promise<RunningMove> {
-  const argv = ['trib', 'reshard', cluster.address(2), '--to', cluster.ids[1]!, '--ranges', ranges, '--yes', ...options]
+  return startTrib(
+    cluster,
+    'reshard',
+    cluster.address(2),
+    '--to',
+    cluster.ids[1]!,
+    '--ranges',
+    ranges,
+    '--yes',
+    ...options,
+  )
+}
+
+/** Resolves at its first output. */
+export function startTrib(cluster: TribCluster, ...words: string[]): Promise<RunningMove> {
   return new Promise((resolve, reject) => {
-    const ended: Promise<Finished> = slotscope(argv, {
+    const ended: Promise<Finished> = slotscope(['trib', ...words], {
       env: { XDG_DATA_HOME: cluster.journalFolder },
       timeoutMs: 40_000,
       onOutput: (_, child) => resolve({ ended, child }),
