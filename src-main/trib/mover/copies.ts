@@ -3,6 +3,7 @@ import { keySlot } from '../../shared/key-slot.ts'
 import { keepAside } from '../backup/keep-aside.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { moveMessages } from '../messages/move.ts'
+import { closeEarlierConnections } from '../operation/connection-marks.ts'
 import type { CopiedSlots } from '../operation/journal-record.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import { type Ends, presentPrimary } from '../operation/present-primary.ts'
@@ -14,6 +15,7 @@ import type { TribNode } from '../trib-node.ts'
 import { compareBusyKeys } from './busy-keys.ts'
 import { sendDoubledOn } from './doubled-keys.ts'
 import { followSources } from './follow-source.ts'
+import { outwaitHandOvers } from './late-hand-overs.ts'
 import { countKeys, countSelected, keysInSlots, setEverySlot } from './slot-commands.ts'
 import { splitDetails, splitHeadline, type SplitKeys } from './split-keys.ts'
 
@@ -33,8 +35,9 @@ export async function dropLeftCopies(ends: Ends, context: StepContext): Promise<
   const splits: SplitKeys[] = []
   const holderId = await presentPrimary(copied.nodeId, context)
   const holder = await context.nodes.get(holderId)
-  const ownerId = holderId === ends.sourceId ? ends.targetId : ends.sourceId
+  const ownerId = await presentPrimary(holderId === ends.sourceId ? ends.targetId : ends.sourceId, context)
   const named = new Set(slotsOf(copied.ranges))
+  await closeEarlierConnections(holder, context.operationId)
   await followSources(holderId, context)
   if (holderId !== ownerId && (holderId !== copied.nodeId || (await hasBeenReplica(holder, copied)))) {
     await importAgain(holder, ownerId, await stillAt(await context.nodes.get(ownerId), [...named]))
@@ -57,6 +60,7 @@ export async function dropLeftCopies(ends: Ends, context: StepContext): Promise<
       left,
       left.map((slot) => counts[slots.indexOf(slot)]! + MORE_KEYS),
     )
+    if (left.length > 0) await ruleOutHandOvers(owner, context)
     const opened = new Set((await owner.view()).myself.migrating.map(({ slot }) => slot))
     const { true: ofOpened = [], false: others = [] } = Object.groupBy(
       keys.flat(),
@@ -74,6 +78,13 @@ export async function dropLeftCopies(ends: Ends, context: StepContext): Promise<
   // From now on the holder may get keys in other ways, and no later attempt must take those for copies.
   context.touch([])
   return splits
+}
+
+/** No hand-over that was sent earlier may run once its copies are gone. None reaches another process than the one it was sent to. */
+async function ruleOutHandOvers(owner: TribNode, { copied, operationId }: StepContext): Promise<void> {
+  const { runId } = await serverFacts(owner)
+  const isOtherProcess = runId !== undefined && runId !== (copied?.ownerRun ?? runId)
+  if (!isOtherProcess && !(await closeEarlierConnections(owner, operationId))) await outwaitHandOvers(owner)
 }
 
 /**

@@ -6,8 +6,14 @@ export const KEYS_DELETED = 'KEYSDELETED'
 export const TTLS_CAME = 'keys were given a time to live'
 /** Lua passes only so many arguments. */
 export const KEYS_IN_ONE_DEL = 1000
-/** Before Redis 5, a script that has read the time may only write if its writes are replicated instead of the script itself. */
-const EFFECTS_NEEDED = `if not redis.replicate_commands() then return redis.error_reply('ERR effects replication is needed') end`
+/**
+ * The start of both scripts. Their last argument is a deadline in milliseconds. Before Redis 5, a script that has read the time may only
+ * write if its writes are replicated instead of the script itself.
+ */
+const IN_TIME = `if not redis.replicate_commands() then return redis.error_reply('ERR effects replication is needed') end
+local time = redis.call('TIME')
+local now = time[1] * 1000 + math.floor(time[2] / 1000)
+if now >= tonumber(ARGV[#ARGV]) then return redis.error_reply('ERR the hand-over has come too late') end`
 
 /**
  * The end of both scripts: deletes `keys`, then opens the slot. The order matters, because in an open slot DEL of several keys fails as
@@ -39,7 +45,7 @@ return deleted
  * was done.
  */
 export const HAND_OVER_SAME_SCRIPT: Bytes = `
-${EFFECTS_NEEDED}
+${IN_TIME}
 local count = tonumber(ARGV[3])
 local timeless = string.find(redis.call('INFO', 'keyspace'), 'expires=0', 1, true)
 if not timeless and ARGV[5] ~= 'ends' then return false end
@@ -66,13 +72,11 @@ ${DELETE_AND_OPEN}`
  * Returns the number of deleted keys, the positions of the keys that changed (starting at 1), or an error.
  */
 export const HAND_OVER_SCRIPT: Bytes = `
-${EFFECTS_NEEDED}
+${IN_TIME}
 local keys, count, texts, given = KEYS, #KEYS, tonumber(ARGV[3]), 3
 local timeless = string.find(redis.call('INFO', 'keyspace'), 'expires=0', 1, true)
-local ends = #ARGV > given + count
+local ends = #ARGV > given + count + 1
 if not timeless and not ends then return redis.error_reply('ERR ${TTLS_CAME}') end
-local time = redis.call('TIME')
-local now = time[1] * 1000 + math.floor(time[2] / 1000)
 local differs = {}
 for first = 1, texts, 1000 do
   local last = math.min(first + 999, texts)

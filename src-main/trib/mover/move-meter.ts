@@ -39,10 +39,6 @@ export class MoveMeter {
     this.paceStart = { limit: throttle.keysPerSecond, keys: 0 }
   }
 
-  get isThrottled(): boolean {
-    return this.throttle.keysPerSecond !== undefined
-  }
-
   /** Undefined without a throttle. */
   get mostKeysPerSecond(): number | undefined {
     return this.throttle.keysPerSecond

@@ -1,5 +1,6 @@
 import { greatest } from '../../shared/extremes.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
+import { settingOf } from '../node-settings.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import { roomAt } from '../preflight/room.ts'
 import { mayDeleteKeys } from '../safe-deletion.ts'
@@ -51,7 +52,9 @@ export class SlotCopier {
    * @throws TribRefusal, ConnectFailure
    */
   async copy(slots: readonly SlotWithKeys[], opened: Set<number>, mostSlotBytes = MAX_COPIED_BYTES): Promise<void> {
-    const fitting = slots.filter(({ keyCount }) => keyCount > 0)
+    // A slot passes the throttle in one burst.
+    const mostKeys = this.context.meter.mostKeysPerSecond ?? Infinity
+    const fitting = slots.filter(({ keyCount }) => keyCount > 0 && keyCount <= mostKeys)
     // A memory guard wants small batches first, and a copy takes whole slots.
     if (
       fitting.length === 0 ||
@@ -95,8 +98,7 @@ export class SlotCopier {
   }
 
   private async copySlot({ slot, keyCount }: SlotWithKeys, opened: Set<number>): Promise<void> {
-    // A crowded slot would pass a throttle in one burst.
-    if (isCrowded({ keyCount }) && (this.hasCrowdedFailed || this.context.meter.isThrottled)) return
+    if (isCrowded({ keyCount }) && this.hasCrowdedFailed) return
     await this.context.meter.admit(keyCount, this.context.signal)
     if (this.context.signal?.aborted === true) return
     const outcome = await new SlotCopy(this.ends, slot).run(keyCount, this.reader)
@@ -112,15 +114,22 @@ export class SlotCopier {
 
 /**
  * Values that wait to be read count against the source's `maxmemory`, so it would evict keys or refuse writes for them. A second round of
- * the hand-over sends them back to it. MIGRATE frees its buffer before the next command.
+ * the hand-over sends them back to it. MIGRATE frees its buffer before the next command. A source may also close a connection with too
+ * many of them.
  */
 async function hasRoomForReplies(source: TribNode, mostBytes: number): Promise<boolean> {
-  const room = await roomAt(source)
+  const [room, limits] = await Promise.all([roomAt(source), settingOf(source, 'client-output-buffer-limit')])
+  const [, ...limitsBytes] = /^normal (\d+) (\d+)/.exec(limits ?? '')?.map(Number) ?? []
+  if (limitsBytes.some((limitBytes) => limitBytes > 0 && limitBytes < mostBytes)) return false
   return room === undefined || room.freeBytes >= 2 * Math.min(mostBytes, room.limitBytes - room.freeBytes)
 }
 
-/** A copy is deleted only after the source has said whether it has the key. */
+/** A copy is deleted after ASKING, and only when the source has said whether it has the key. */
 async function mayDropCopies({ source, target }: CopyEnds): Promise<boolean> {
-  const [reply, mayDelete] = await Promise.all([source.send(['EXISTS', 'slotscope:probe']), mayDeleteKeys(target)])
-  return mayDelete && (reply.type !== 'error' || !/'exists'/i.test(reply.message))
+  const [reply, asking, mayDelete] = await Promise.all([
+    source.send(['EXISTS', 'slotscope:probe']),
+    target.send(['ASKING']),
+    mayDeleteKeys(target),
+  ])
+  return mayDelete && asking.type !== 'error' && (reply.type !== 'error' || !/'exists'/i.test(reply.message))
 }

@@ -13,10 +13,11 @@ import {
   KEYS_IN_ONE_DEL,
   TTLS_CAME,
 } from './hand-over-script.ts'
+import { handOverDeadline } from './late-hand-overs.ts'
 import { restoreRequest, type KeyCopy } from './restore-request.ts'
 import { countSelected, keysInSlots, LONG_TIMEOUT_MS } from './slot-commands.ts'
 import type { SlotTextReader, SlotTexts } from './slot-texts.ts'
-import { isCrowded } from './worth-copying.ts'
+import { isCrowded, MAX_COPIED_BYTES } from './worth-copying.ts'
 
 /** How many times to try a slot in which clients keep changing keys. Keys that changed are left out of the next try. */
 const ROUNDS = 4
@@ -49,8 +50,11 @@ interface Written {
  */
 export type CopyOutcome =
   | { readonly isOpen: true; readonly movedCount: number }
-  | { readonly isOpen: false; readonly why: 'changing' | 'crowded' | 'refused' }
+  | { readonly isOpen: false; readonly why: 'changing' | 'crowded' | 'large' | 'refused' }
   | { readonly isOpen: false; readonly why: 'not-taken'; readonly refusal: Bytes }
+
+/** A sample has missed its large values. The hand-over would block the source too long. */
+const TOO_LARGE: CopyOutcome = { isOpen: false, why: 'large' }
 
 /**
  * Moves the keys of one slot. First copies them while nobody can see the copies: the target is importing the slot, and the source owns it
@@ -63,6 +67,8 @@ export class SlotCopy {
   /** What this process, and nobody else, has put into the target. */
   private readonly copies = new Map<Bytes, KeyCopy>()
   private hasTtls = false
+  /** Of the next hand-over. It is set before the copies are counted, so a process that was suspended can't rely on an old count. */
+  private deadline: Bytes = '0'
 
   constructor(ends: CopyEnds, slot: number) {
     this.ends = ends
@@ -74,12 +80,17 @@ export class SlotCopy {
    * @throws ConnectFailure, TribRefusal
    */
   async run(keyCount: number, reader: SlotTextReader): Promise<CopyOutcome> {
-    const texts = await reader.read(this.slot, keyCount + MORE_KEYS)
-    if (texts !== undefined) return this.copyTexts(texts)
+    const [texts, deadline] = await Promise.all([
+      reader.read(this.slot, keyCount + MORE_KEYS),
+      handOverDeadline(this.ends.source),
+    ])
+    this.deadline = deadline
+    if (texts !== undefined) return texts.sizeBytes > MAX_COPIED_BYTES ? TOO_LARGE : this.copyTexts(texts)
     // Expiry times and other types cost the hand-over a call for each key, and the node would stand still too long.
     if (isCrowded({ keyCount })) return { isOpen: false, why: 'crowded' }
     const [keys = []] = await keysInSlots(this.ends.source, [this.slot], [keyCount + MORE_KEYS])
     if (!(await this.read(keys))) return { isOpen: false, why: 'refused' }
+    if (this.copies.values().reduce((sum, { bytes }) => sum + bytes.length, 0) > MAX_COPIED_BYTES) return TOO_LARGE
     const refusal = await this.learn(await this.write(restoreRequest(this.copies), this.copies.size))
     if (refusal !== undefined) return this.giveBack(refusal)
     const reply = await this.handOverSame(fingerprintOf(this.copies, this.hasTtls), this.copies.size, () =>
@@ -225,6 +236,9 @@ export class SlotCopy {
   }
 
   private async handOver(): Promise<RespValue> {
+    this.deadline = await handOverDeadline(this.ends.source)
+    const [count] = await countSelected(this.ends.target, [this.slot])
+    if (count !== this.copies.size) await this.leaveOutMissing()
     const entries = [...this.copies].sort(([, a], [, b]) => Number(a.kind === 'dump') - Number(b.kind === 'dump'))
     const copies = entries.map(([, copy]) => copy)
     const textCount = copies.filter(({ kind }) => kind === 'text').length
@@ -247,7 +261,7 @@ export class SlotCopy {
   private async evaluate(args: readonly Bytes[], keys: () => Iterable<Bytes>): Promise<RespValue> {
     const { source, target, guard, onEvent, onUnanswered } = this.ends
     await guard.confirm()
-    const reply = await source.send(['EVAL', ...args], LONG_TIMEOUT_MS).catch((error: unknown) => {
+    const reply = await source.send(['EVAL', ...args, this.deadline], LONG_TIMEOUT_MS).catch((error: unknown) => {
       onUnanswered(this.slot)
       throw error
     })

@@ -68,8 +68,6 @@ export class SlotMover {
   /** Tells the other primaries about the previous chunk while the current one moves. */
   private telling: Promise<void> = Promise.resolve()
   private finishing: Promise<void> = Promise.resolve()
-  /** Keeps the next chunk from waiting for the throttle when the one before has failed. */
-  private readonly failure = new AbortController()
 
   private constructor(
     move: SlotMove,
@@ -110,7 +108,7 @@ export class SlotMover {
               clockDifferenceMs: facts.clockDifferenceMs,
               onUnanswered: (slot) => this.unanswered.add(slot),
             },
-            { ...context, signal: AbortSignal.any([this.failure.signal, ...(context.signal ? [context.signal] : [])]) },
+            context,
           )
         : undefined
   }
@@ -177,7 +175,7 @@ export class SlotMover {
         await this.takeTurn(begun)
         this.finishing = this.finish(begun)
         // It is awaited with the next chunk. Until then its failure must not count as unhandled.
-        this.finishing.catch(() => this.failure.abort())
+        this.finishing.catch(() => undefined)
         this.chunkSize.mostSlots = await limit.read()
       }
       await this.finishing

@@ -107,6 +107,11 @@ export class SlotTexts {
     return this.keys.bounds.length / 2
   }
 
+  /** Of the values, as they came over the wire. */
+  get sizeBytes(): number {
+    return this.values.raw.length
+  }
+
   /** The RESTORE-ASKING commands for all of them, as they go over the wire. */
   restoreRequest(): Buffer {
     const { keys, values } = this

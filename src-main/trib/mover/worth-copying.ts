@@ -7,7 +7,10 @@ export interface SlotWithKeys {
   readonly keyCount: number
 }
 
-/** All values of a copied slot are in our memory and in the nodes' buffers at once. On a node too small for a big key, a sample decides. */
+/**
+ * All values of a copied slot are in our memory and in the nodes' buffers at once. On a node too small for a big key, a sample decides
+ * whether a slot is read.
+ */
 export const MAX_COPIED_BYTES = 4_000_000
 /** Handing over a copied slot blocks its node while it checks all the keys once more: some 50 ms for this many short strings. */
 const MAX_KEYS = 25_000

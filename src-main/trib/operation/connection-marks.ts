@@ -1,4 +1,4 @@
-import { replyBytes } from '../../resp/reply-value.ts'
+import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import type { Message } from '../../shared/message.ts'
 import { tribMessages } from '../messages/trib.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -19,16 +19,33 @@ export const SWITCHOVER_MARK = MARK_PREFIX + SWITCHOVER
 export async function markConnections(nodes: readonly TribNode[], operationId: string): Promise<Message | undefined> {
   const areMarked = await Promise.all(nodes.map((node) => markConnection(node, operationId)))
   const lists = await Promise.all(nodes.map((node) => node.send(['CLIENT', 'LIST'])))
-  const others = lists.flatMap((list, i) =>
-    namesIn(replyBytes(list) ?? '').map((other) => ({ other, node: nodes[i]! })),
-  )
-  const found = others.find(({ other }) => other !== operationId)
-  if (found === undefined)
-    return nodes.length === 0 || lists.some(({ type }, i) => type !== 'error' && areMarked[i])
-      ? undefined
-      : tribMessages.unlocked
-  await Promise.all(nodes.map(unmarkConnection))
-  throw new TribRefusal('LOCKED', [tribMessages.lockedElsewhere(found.other, found.node.name)])
+  const marks = lists.flatMap((list, i) => marksIn(list).map((mark) => ({ ...mark, node: nodes[i]! })))
+  const found = marks.find((mark) => mark.operationId !== operationId)
+  if (found !== undefined) {
+    await Promise.all(nodes.map(unmarkConnection))
+    throw new TribRefusal('LOCKED', [tribMessages.lockedElsewhere(found.operationId, found.node.name)])
+  }
+  await Promise.all(nodes.map((node, i) => closeOthers(node, lists[i]!, operationId)))
+  return nodes.length === 0 || lists.some(({ type }, i) => type !== 'error' && areMarked[i])
+    ? undefined
+    : tribMessages.unlocked
+}
+
+/**
+ * Closes the connections that this operation had before, which the node still takes for open. What was sent on them may yet arrive.
+ * @returns whether none is left; false if this user may not see or close them
+ * @throws ConnectFailure
+ */
+export async function closeEarlierConnections(node: TribNode, operationId: string | undefined): Promise<boolean> {
+  if (operationId === undefined || !(await markConnection(node, operationId))) return false
+  return closeOthers(node, await node.send(['CLIENT', 'LIST']), operationId)
+}
+
+async function closeOthers(node: TribNode, list: RespValue, operationId: string): Promise<boolean> {
+  const own = marksIn(list).filter((mark) => mark.operationId === operationId)
+  if (own.length <= 1) return own.length === 1
+  const replies = await node.sendAll(own.map(({ clientId }) => ['CLIENT', 'KILL', 'ID', clientId, 'SKIPME', 'yes']))
+  return replies.every(({ type }) => type === 'integer')
 }
 
 /** Names a connection after the operation. @returns false if the server refuses that (ACL) */
@@ -39,7 +56,7 @@ export async function markConnection(node: TribNode, operationId: string): Promi
 /** Marks one connection, for a caller that waits its turn. @returns false while another operation has marked a connection there */
 export async function tryMarking(node: TribNode, operationId: string): Promise<boolean> {
   await markConnection(node, operationId)
-  const isFree = namesIn(replyBytes(await node.send(['CLIENT', 'LIST'])) ?? '').every((name) => name === operationId)
+  const isFree = marksIn(await node.send(['CLIENT', 'LIST'])).every((mark) => mark.operationId === operationId)
   if (!isFree) await unmarkConnection(node)
   return isFree
 }
@@ -48,6 +65,10 @@ export async function unmarkConnection(node: TribNode): Promise<void> {
   await node.send(['CLIENT', 'SETNAME', ''])
 }
 
-function namesIn(list: string): string[] {
-  return [...list.matchAll(/ name=slotscope-trib:([\w-]+) /g)].map((match) => match[1]!)
+/** @param list a reply to CLIENT LIST */
+function marksIn(list: RespValue): { readonly clientId: string; readonly operationId: string }[] {
+  return [...(replyBytes(list) ?? '').matchAll(/^id=(\d+) .*? name=slotscope-trib:([\w-]+) /gm)].map((match) => ({
+    clientId: match[1]!,
+    operationId: match[2]!,
+  }))
 }

@@ -15,6 +15,7 @@ import {
   startMove,
   unfinished,
   forgetEnd,
+  slotRun,
   startTrib,
 } from './move-lab.ts'
 
@@ -92,7 +93,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'a target that fails over'))(
       await until('the replica is in sync', () => isSynced(replica), 30_000)
       // The hand-over is a write, so the move can't get past its copies.
       await source.call('client', 'pause', 100_000, 'write')
-      const { child, ended } = await startMove(cluster, String(SLOT), '--throttle', '200')
+      const { child, ended } = await startMove(cluster, String(SLOT))
       await until('copies have arrived', async () => (await keysOfSlots(replica, [SLOT])) > 0)
       child.kill('SIGKILL')
       await ended
@@ -136,17 +137,17 @@ describe.skipIf(isKindMissing('redis-7.4', 'a killed rollback'))(
       onTestFinished(() => cluster.stop())
       const [source, target] = cluster.nodes
       const [sourceReplica, targetReplica] = [await replicaOf(cluster, 0), await replicaOf(cluster, 1)]
-      await fillSlots(source, [SLOT - 1, SLOT], KEY_COUNT)
+      await fillSlots(source, slotRun(0, SLOT + 1), KEY_COUNT)
       for (const replica of [sourceReplica, targetReplica])
         await until('the replica is in sync', () => isSynced(replica), 30_000)
-      expectSuccess(await (await startMove(cluster, `${SLOT - 1}-${SLOT}`)).ended)
+      expectSuccess(await (await startMove(cluster, `0-${SLOT}`)).ended)
       forgetEnd(cluster, 'reshard')
       const operation = await unfinished(cluster)
       await until('the keys have left', async () => (await keysOfSlots(sourceReplica, [SLOT])) === 0)
 
-      const { child, ended } = await startTrib(cluster, 'rollback', operation, '--throttle', String(KEY_COUNT / 5))
-      // The second slot waits for the throttle, and then can't get past its copies.
-      await until('the first slot is back', async () => (await keysOfSlots(target, [SLOT - 1])) === 0, 30_000)
+      const { child, ended } = await startTrib(cluster, 'rollback', operation, '--throttle', String(KEY_COUNT))
+      // The last slot waits for the throttle, and then can't get past its copies.
+      await until('the others are back', async () => (await keysOfSlots(target, [SLOT - 1])) === 0, 30_000)
       await target.call('client', 'pause', 100_000, 'write')
       await until('copies have arrived', async () => (await keysOfSlots(sourceReplica, [SLOT])) > 1, 30_000)
       child.kill('SIGKILL')

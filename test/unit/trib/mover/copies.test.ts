@@ -38,7 +38,10 @@ async function clear(copied: Partial<CopiedSlots> = {}, more: Partial<StepContex
     unanswered: undefined,
     ...copied,
   }
-  return dropLeftCopies(source.nodeId, cluster.context({ copied: left, asideFolder: folder, ...more }))
+  return dropLeftCopies(
+    { sourceId: source.nodeId, targetId: target.nodeId },
+    cluster.context({ copied: left, asideFolder: folder, ...more }),
+  )
 }
 
 /** What is kept on disk. */
@@ -66,7 +69,9 @@ describe('copies that a killed process left', () => {
     expect(cluster.touched).toEqual([{ slots: [], copies: undefined }])
     // The keys are compared once, and nothing is asked for the sake of MIGRATE.
     expect(
-      source.heard.filter((command) => /^(DEBUG|CONFIG (?!GET cluster-node-timeout)|INFO (?!memory))/.test(command)),
+      source.heard.filter((command) =>
+        /^(DEBUG|CONFIG (?!GET cluster-node-timeout)|INFO (?!memory|server))/.test(command),
+      ),
     ).toHaveLength(1)
   })
 
@@ -95,7 +100,7 @@ describe('copies that a killed process left', () => {
     expect(target.db.size).toBe(0)
     expect(target.heard.filter((command) => command.includes('GETKEYSINSLOT'))).toHaveLength(3)
     const asked = cluster.servers.map(({ heard }) => heard.length)
-    await dropLeftCopies(source.nodeId, cluster.context())
+    await dropLeftCopies({ sourceId: source.nodeId, targetId: target.nodeId }, cluster.context())
     expect(cluster.servers.map(({ heard }) => heard.length)).toEqual(asked)
   })
 

@@ -184,9 +184,3 @@ it('a throttle under which a move began does not make its speed count anew', () 
   meter.keysMoved(50)
   expect(meter.progress()).toMatchObject({ keysPerSecond: 50, leftMs: 1000 })
 })
-
-it('says whether it is throttled', () => {
-  expect(
-    [undefined, 100].map((keysPerSecond) => new MoveMeter(() => undefined, { keysPerSecond }).isThrottled),
-  ).toEqual([false, true])
-})

@@ -28,9 +28,9 @@ beforeEach(() => {
   for (const slot of SLOTS) target.importing.set(slot, source.nodeId)
 })
 
-async function copier(isThrottled = false): Promise<SlotCopier> {
+async function copier(mostKeysPerSecond?: number): Promise<SlotCopier> {
   const meter = {
-    isThrottled,
+    mostKeysPerSecond,
     admit: async (count: number) => metered.admitted.push(count),
     keysMoved: (count: number) => metered.moved.push(count),
   }
@@ -112,8 +112,8 @@ describe('crowded slots', () => {
     expect(opened).toEqual(new Set(SLOTS))
   })
 
-  it('are not copied under a throttle', async () => {
-    await (await copier(true)).copy(slots, opened)
+  it('are not copied if the throttle allows fewer keys in a second', async () => {
+    await (await copier(KEYS)).copy(slots, opened)
     expect([[...opened], metered.admitted]).toEqual([[ordinary], [KEYS]])
   })
 
@@ -138,6 +138,13 @@ describe('no slot is copied from a source that', () => {
   it('has several databases, of which a script would see one', async () => {
     source.when(/^CONFIG GET cluster-databases/, () => array(['cluster-databases', '16']))
     expect(await canCopySlots((await cluster.ends()).source)).toBe(false)
+  })
+
+  it('closes connections whose replies pile up', async () => {
+    const setting = ['client-output-buffer-limit', 'normal 8388608 0 0 slave 0 0 0 pubsub 0 0 0']
+    source.when(/^CONFIG GET client-output/, () => array(setting))
+    await copy()
+    expect([opened.size, readSlots()]).toEqual([0, 0])
   })
 
   it('refuses scripts: after the first slots it is not tried any more', async () => {
@@ -166,6 +173,12 @@ describe('a target that takes no keys', () => {
     })
     expect(readSlots()).toBeLessThan(SLOTS.length)
     expect([source.db.size, target.db.size]).toEqual([KEYS * SLOTS.length, 0])
+  })
+
+  it('that could be taken back, as it forbids ASKING, gets no copy', async () => {
+    target.when(/^ASKING/, () => failed('NOPERM this user has no permissions'), 99)
+    await copy()
+    expect([opened.size, readSlots()]).toEqual([0, 0])
   })
 
   it('for another reason has them by MIGRATE, which says more', async () => {

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto'
 import { beforeEach, describe, expect, it } from 'vitest'
 import type { Bytes } from '../../../../src-main/shared/bytes.ts'
 import type { TribEvent } from '../../../../src-main/trib/event.ts'
@@ -58,6 +59,13 @@ const KINDS = [
   ['keys of which some end', writeEnding],
 ] as const
 
+describe('a slot that is not copied', () => {
+  it.each(['SET', 'RPUSH'])('has more bytes than a sample has shown (%s)', async (command) => {
+    for (let i = 0; i < 5; i++) source.run(command, keyOf(TAG, String(i)), randomBytes(1_000_000).toString('latin1'))
+    expect([await copy(), source.db.size, target.db.size]).toEqual([{ isOpen: false, why: 'large' }, 5, 0])
+  })
+})
+
 describe('a slot that is copied', () => {
   it('brings strings that stay, and says which keys have gone from the source', async () => {
     const keys = writeTexts(source, TAG)
@@ -69,8 +77,8 @@ describe('a slot that is copied', () => {
     expect(cluster.events).toEqual([
       { kind: 'deletion', node: '127.0.0.1:7001', seenAt: '127.0.0.1:7002', commandCount: 1, keys },
     ])
-    // However many there are, their source is asked four times.
-    expect(source.heard.map((command) => command.split(' ')[0])).toEqual(['CLUSTER', 'MGET', 'INFO', 'EVAL'])
+    // However many there are, their source is asked five times.
+    expect(source.heard.map((command) => command.split(' ')[0])).toEqual(['CLUSTER', 'TIME', 'MGET', 'INFO', 'EVAL'])
   })
 
   it.each([0, 5000, -5000])(

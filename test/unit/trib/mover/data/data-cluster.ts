@@ -70,6 +70,7 @@ export class DataCluster {
       meter: new MoveMeter(onEvent),
       onEvent,
       signal: undefined,
+      operationId: 'data',
       touched: [],
       copied: undefined,
       touch: (slots, copies) => this.touched.push({ slots, copies }),

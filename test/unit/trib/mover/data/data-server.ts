@@ -120,6 +120,7 @@ export class DataServer {
     const { isAsking } = session
     session.isAsking = name === 'ASKING'
     if (name === 'ASKING') return OK
+    if (name === 'CLIENT') return first === 'LIST' ? bulk('id=1 addr=127.0.0.1:1 name=slotscope-trib:data age=0\n') : OK
     if (name === 'INFO') return bulk(this.info(first))
     if (name === 'TIME')
       return array([String(Math.floor(this.clock.nowMs() / 1000)), String((this.clock.nowMs() % 1000) * 1000)])

@@ -121,6 +121,7 @@ export class ModelCluster {
       meter: this.meter,
       onEvent,
       signal: this.stop.signal,
+      operationId: 'model',
       touched: [],
       copied: undefined,
       touch: (slots, copies) => this.touched.push({ slots, ...(copies === undefined ? {} : { copies }) }),

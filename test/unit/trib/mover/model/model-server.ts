@@ -106,7 +106,7 @@ export class ModelServer {
 
   private readonly handlers: Readonly<Record<string, Handler>> = {
     AUTH: () => OK,
-    CLIENT: () => OK,
+    CLIENT: ([word]) => (word === 'LIST' ? 'id=1 addr=127.0.0.1:1 name=slotscope-trib:model age=0\n' : OK),
     SELECT: ([database], session) => {
       if (Number(database) >= Number(this.settings.get('cluster-databases') ?? 1))
         return failed('ERR DB index is out of range')
