@@ -102,6 +102,8 @@ export const moveMessages = defineMessages('move', {
     `      That was while slots ${ranges} changed hands. What clients wrote to them at ${successor} in that moment may be lost.`,
   deletedMayBeBack: (owner: string, ranges: string) =>
     `${owner} did not know that slots ${ranges} were moving. Keys that clients have deleted there meanwhile may be back.`,
+  emptiedOrClosed: (owner: string, ranges: string, holder: string) =>
+    `${owner} lacks most keys of slots ${ranges}, so their copies are removed from ${holder} and saved. If clients did not delete them, but the slots were closed by hand, restore the saved keys.`,
   notClearedUp: (source: string, target: string) =>
     `Until this operation is resumed or rolled back, clients may not find keys that were moving from ${source} to ${target}, and those that they delete may come back.`,
   keysSplit: (count: number, holder: string, owner: string) =>

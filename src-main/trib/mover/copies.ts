@@ -1,5 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
+import type { Message } from '../../shared/message.ts'
 import { keepAside } from '../backup/keep-aside.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { moveMessages } from '../messages/move.ts'
@@ -136,13 +137,11 @@ export async function reopenForgotten(
 }
 
 /** For slots that their owner has served without knowing that some keys were elsewhere. Nothing shows which of those clients have deleted. */
-export function doubtDeletions(
-  slots: readonly number[],
-  owner: TribNode,
-  { verification, onEvent }: StepContext,
-): void {
-  if (slots.length === 0) return
-  const text = moveMessages.deletedMayBeBack(owner.name, rangesText(sortedRanges(slots)))
+export function doubtDeletions(slots: readonly number[], owner: TribNode, context: StepContext): void {
+  if (slots.length > 0) doubt(moveMessages.deletedMayBeBack(owner.name, rangesText(sortedRanges(slots))), context)
+}
+
+function doubt(text: Message, { verification, onEvent }: StepContext): void {
   if (verification === undefined) onEvent({ kind: 'warning', text })
   else verification.doubtForGood(text)
 }
@@ -179,6 +178,12 @@ async function importAgain(holder: TribNode, ownerId: string, slots: readonly nu
     others.filter((_, i) => counts[i] === 0),
     ['STABLE'],
   )
+}
+
+/** Handing over deletes all keys of a slot at once. Clients seldom delete most of them. */
+function mostlyGone(keys: readonly Bytes[], gone: readonly Bytes[]): Set<number> {
+  const [keysBySlot, goneBySlot] = [Map.groupBy(keys, keySlot), Map.groupBy(gone, keySlot)]
+  return new Set(goneBySlot.keys().filter((slot) => goneBySlot.get(slot)!.length * 2 > keysBySlot.get(slot)!.length))
 }
 
 class LeftCopies {
@@ -220,8 +225,10 @@ class LeftCopies {
     )
     const gone = [...lacking, ...(await dropCopies({ holder, owner, keys: same, onEvent: context.onEvent })).gone]
     const mayHaveGone = gone.length === 0 ? undefined : await this.slotsThatMayHaveGone(keys, gone)
-    const handedOver = new Set(gone.map(keySlot).filter((slot) => mayHaveGone?.has(slot)))
-    const split = new Set(await this.splitOf(different, same, handedOver))
+    const opened = new Set(slotsOf(context.copied?.opened ?? []))
+    const handedOver = new Set(gone.map(keySlot).filter((slot) => opened.has(slot) || mayHaveGone?.has(slot)))
+    const split = new Set(await this.splitOf(different, same, opened.union(handedOver)))
+    this.doubtEmptied(mostlyGone(keys, gone).difference(handedOver))
     const stale = [
       ...different.filter((key) => !split.has(key)),
       ...gone.filter((key) => !handedOver.has(keySlot(key))),
@@ -270,12 +277,14 @@ class LeftCopies {
   ): Promise<{ has(slot: number): boolean }> {
     const ownerNow = await this.ownerNow()
     if (ownerNow !== 'restarted') return { has: () => ownerNow === 'successor' }
-    // Handing over deletes all keys of a slot at once. Clients don't delete most of them in that same moment.
-    const countIn = (some: readonly Bytes[], slot: number): number => some.filter((key) => keySlot(key) === slot).length
-    const emptied = slotsOf(this.context.copied?.unanswered ?? []).filter(
-      (slot) => countIn(gone, slot) * 2 > countIn(keys, slot),
-    )
-    return new Set(emptied)
+    return mostlyGone(keys, gone).intersection(new Set(slotsOf(this.context.copied?.unanswered ?? [])))
+  }
+
+  /** It looks the same if the owner had handed them over when the process was killed, and somebody has closed the slots there by hand. */
+  private doubtEmptied(slots: ReadonlySet<number>): void {
+    const { holder, owner, context } = this
+    if (slots.size > 0)
+      doubt(moveMessages.emptiedOrClosed(owner.name, rangesText(sortedRanges(slots)), holder.name), context)
   }
 
   private async keepSplit(keys: readonly Bytes[]): Promise<Bytes[]> {

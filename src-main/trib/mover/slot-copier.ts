@@ -1,11 +1,12 @@
+import { replyBytes } from '../../resp/reply-value.ts'
 import { greatest } from '../../shared/extremes.ts'
-import type { OperationContext } from '../operation/operation-context.ts'
+import type { StepContext } from '../operation/operation-context.ts'
 import { settingOf } from '../node-settings.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import { roomAt } from '../preflight/room.ts'
 import { mayDeleteKeys } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
-import { countKeys } from './slot-commands.ts'
+import { countKeys, LONG_TIMEOUT_MS } from './slot-commands.ts'
 import { SlotCopy, type CopyEnds } from './slot-copy.ts'
 import { SlotTextReader } from './slot-texts.ts'
 import { isLastingRefusal, refuseTarget } from './target-probe.ts'
@@ -31,7 +32,7 @@ export async function canCopySlots(source: TribNode): Promise<boolean> {
  */
 export class SlotCopier {
   private readonly ends: CopyEnds
-  private readonly context: OperationContext
+  private readonly context: StepContext
   private readonly reader: SlotTextReader
   /** Scripts, DUMP or RESTORE are forbidden here or not understood, so only MIGRATE is left. */
   private isRefused = false
@@ -39,7 +40,7 @@ export class SlotCopier {
   private hasCrowdedFailed = false
   private mayTakeBack: Promise<boolean> | undefined
 
-  constructor(ends: CopyEnds, context: OperationContext) {
+  constructor(ends: CopyEnds, context: StepContext) {
     this.ends = ends
     this.reader = new SlotTextReader(ends.source)
     this.context = context
@@ -65,14 +66,15 @@ export class SlotCopier {
       return
     if (!(await (this.mayTakeBack ??= mayDropCopies(this.ends)))) return
     // Keys that the target already has must be compared, and only the way by MIGRATE does that.
-    const [there, hasRoom] = await Promise.all([
+    const [there, hasRoom, isAwaited] = await Promise.all([
       countKeys(
         this.ends.target,
         fitting.map(({ slot }) => slot),
       ),
       hasRoomForReplies(this.ends.source, MAX_LANES * mostSlotBytes),
+      mayHaveBlockedClients(this.ends.target),
     ])
-    if (!hasRoom) return
+    if (!hasRoom || isAwaited) return
     const waiting = await worthCopying(
       this.ends.source,
       fitting.filter((_, i) => there[i] === 0),
@@ -104,6 +106,7 @@ export class SlotCopier {
     const outcome = await new SlotCopy(this.ends, slot).run(keyCount, this.reader)
     if (outcome.isOpen) {
       opened.add(slot)
+      this.context.noteOpened([slot])
       this.context.meter.keysMoved(outcome.movedCount)
     } else if (outcome.why === 'not-taken' && isLastingRefusal(outcome.refusal))
       throw refuseTarget(this.ends.target, outcome.refusal)
@@ -122,6 +125,15 @@ async function hasRoomForReplies(source: TribNode, mostBytes: number): Promise<b
   const [, ...limitsBytes] = /^normal (\d+) (\d+)/.exec(limits ?? '')?.map(Number) ?? []
   if (limitsBytes.some((limitBytes) => limitBytes > 0 && limitBytes < mostBytes)) return false
   return room === undefined || room.freeBytes >= 2 * Math.min(mostBytes, room.limitBytes - room.freeBytes)
+}
+
+/**
+ * A client that still waits in BLPOP or XREADGROUP from a time when the node served the slot would be served from a copy. No new one can
+ * come, because the source redirects nobody.
+ */
+async function mayHaveBlockedClients(target: TribNode): Promise<boolean> {
+  const info = replyBytes(await target.send(['INFO', 'clients'], LONG_TIMEOUT_MS))
+  return info === undefined || /^blocked_clients:[1-9]/m.test(info)
 }
 
 /** A copy is deleted after ASKING, and only when the source has said whether it has the key. */

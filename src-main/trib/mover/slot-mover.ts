@@ -249,6 +249,7 @@ export class SlotMover {
         begun.opened,
         this.watch.isNeeded ? MAX_COPIED_BYTES : this.watch.usedBytes,
       )
+      this.context.noteOpened(this.copied)
       await this.tryTarget(slots.filter((slot, i) => counts[i]! > 0 && !owned.has(slot) && !begun.opened.has(slot)))
     } catch (error) {
       if (error instanceof TribRefusal) await this.backOut(begun)

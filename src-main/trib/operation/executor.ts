@@ -165,9 +165,11 @@ export class Executor {
         ranges: sortedRanges(slots),
         ...copies,
       })
+    const noteOpened: StepContext['noteOpened'] = (slots) =>
+      this.journal.append({ record: 'opened', step: index, ranges: sortedRanges(slots) })
     // Keys that a node gets after a step was settled are not copies.
     const copied = this.settled.has(index) ? undefined : this.past?.copies.get(index)
-    return { ...this.context, touched, copied, touch }
+    return { ...this.context, touched, copied, touch, noteOpened }
   }
 
   private tell(kind: 'step-begun' | 'step-done' | 'step-undone', index: number): void {

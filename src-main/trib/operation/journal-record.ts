@@ -29,6 +29,8 @@ export type JournalRecord =
    * the owner opens the slot for it. A later record of the same step replaces this mark.
    */
   | ({ readonly record: 'slots'; readonly step: number; readonly ranges: readonly SlotRange[] } & Partial<CopiesMark>)
+  /** Slots of the step's last mark of which that node has the keys themselves from now on. Earlier releases did not write it. */
+  | { readonly record: 'opened'; readonly step: number; readonly ranges: readonly SlotRange[] }
   | { readonly record: 'done'; readonly step: number }
   | { readonly record: 'resumed'; readonly pid: number; readonly at: string }
   | { readonly record: 'rolling-back'; readonly pid: number; readonly at: string }
@@ -73,6 +75,8 @@ export interface CopiedSlots {
   readonly ownerEpoch?: string | undefined
   readonly holderHistory?: string | undefined
   readonly unanswered: readonly SlotRange[] | undefined
+  /** What the node has of these are no copies any more. */
+  readonly opened?: readonly SlotRange[]
 }
 
 /** How far an operation got, according to its journal. */
@@ -119,8 +123,10 @@ export function readJournalText(text: string): JournalState | undefined {
         break
       case 'slots':
         slots.set(record.step, [...(slots.get(record.step) ?? []), ...record.ranges])
-        if (record.copiesAt === undefined) copies.delete(record.step)
-        else copies.set(record.step, copiedSlots(record.copiesAt, record))
+        followCopies(copies, record)
+        break
+      case 'opened':
+        followCopies(copies, record)
         break
       case 'done':
         done.add(record.step)
@@ -163,9 +169,30 @@ function causeOf(failure: Failure | undefined): Pick<JournalState, 'failure' | '
   }
 }
 
-function copiedSlots(nodeId: string, record: Extract<JournalRecord, { record: 'slots' }>): CopiedSlots {
-  const { ranges, ownerRun, ownerEpoch, holderHistory, unanswered } = record
-  return { nodeId, ranges, ownerRun, ownerEpoch, holderHistory, unanswered }
+function followCopies(
+  copies: Map<number, CopiedSlots>,
+  record: Extract<JournalRecord, { record: 'slots' | 'opened' }>,
+): void {
+  const before = copies.get(record.step)
+  if (record.record === 'opened') {
+    if (before !== undefined)
+      copies.set(record.step, { ...before, opened: [...(before.opened ?? []), ...record.ranges] })
+    return
+  }
+  const { copiesAt: nodeId, ranges, ownerRun, ownerEpoch, holderHistory, unanswered } = record
+  // A mark with `unanswered` repeats the one before it.
+  const opened = unanswered === undefined ? undefined : before?.opened
+  if (nodeId === undefined) copies.delete(record.step)
+  else
+    copies.set(record.step, {
+      nodeId,
+      ranges,
+      ownerRun,
+      ownerEpoch,
+      holderHistory,
+      unanswered,
+      ...(opened && { opened }),
+    })
 }
 
 function parse<T>(line: string): T | undefined {

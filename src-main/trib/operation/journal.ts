@@ -65,7 +65,8 @@ export class Journal {
   append(record: JournalHeader | JournalRecord): void {
     const dated = record.record === 'end' ? { ...record, at: new Date().toISOString() } : record
     writeFileSync(this.fd, `${JSON.stringify(dated)}\n`)
-    fdatasyncSync(this.fd)
+    // One comes for each slot, and nothing is done on the strength of it.
+    if (record.record !== 'opened') fdatasyncSync(this.fd)
   }
 
   close(): void {

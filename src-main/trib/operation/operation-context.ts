@@ -91,6 +91,8 @@ export interface StepContext extends OperationContext {
   readonly copied: CopiedSlots | undefined
   /** Journals slots whose state is about to change, and which node gets copies of them. It is on disk when this returns. */
   readonly touch: (slots: readonly number[], copies?: CopiesMark) => void
+  /** Journals that the copies of these slots have become the keys themselves, or are gone. */
+  readonly noteOpened: (slots: readonly number[]) => void
 }
 
 /** How one kind of step is performed, checked and undone. Performing and undoing may be repeated after a crash at any point. */

@@ -71,6 +71,8 @@ export const moveZh: Translations['move'] = {
     `当时槽 ${ranges} 正在移交。客户端在那一刻于 ${successor} 上对这些槽的写入可能已丢失。`,
   deletedMayBeBack: (owner, ranges) =>
     `${owner} 此前不知道槽 ${ranges} 正在迁移。客户端在此期间删除的键可能已重新出现。`,
+  emptiedOrClosed: (owner, ranges, holder) =>
+    `${owner} 上缺少槽 ${ranges} 的大部分键，因此它们的副本会从 ${holder} 移除并保存。如果这些键不是客户端删除的，而是槽被手动关闭了，请恢复保存的键。`,
   notClearedUp: (source, target) =>
     `在继续或回滚此操作之前，客户端可能找不到正从 ${source} 迁往 ${target} 的键，它们删除的键也可能重新出现。`,
   sourceReplaced: (source, successor) => `${source} 在发送键时被它的副本 ${successor} 取代。`,

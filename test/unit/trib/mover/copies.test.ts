@@ -219,6 +219,7 @@ describe('keys that their owner lacks', () => {
   it.each([
     ['most have gone, and it was restarted while it handed them over', 0, 'second', { unanswered }],
     ['more than half have gone, and it was restarted', 2, 'second', { unanswered }],
+    ['the journal says that it had opened the slot', 5, 'first', { opened: unanswered }],
     ['it does not tell in which run it is', 0, '', { unanswered, ownerRun: undefined }],
   ])('are the keys themselves, if %s: its clients are sent after them', async (_, left, run, copied) => {
     source.facts = `redis_version:7.2.4\r\n${run === '' ? '' : `run_id:${run}\r\n`}`

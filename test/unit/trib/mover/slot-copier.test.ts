@@ -5,7 +5,7 @@ import { canCopySlots, SlotCopier } from '../../../../src-main/trib/mover/slot-c
 import { DataCluster } from './data/data-cluster.ts'
 import type { DataServer } from './data/data-server.ts'
 import { writeTexts } from './data/people.ts'
-import { array, failed, integer } from './data/replies.ts'
+import { array, bulk, failed, integer } from './data/replies.ts'
 
 /** More than are copied at the same time. */
 const TAGS = Array.from({ length: 30 }, (_, i) => `user:${i}`)
@@ -177,6 +177,12 @@ describe('a target that takes no keys', () => {
 
   it('that could be taken back, as it forbids ASKING, gets no copy', async () => {
     target.when(/^ASKING/, () => failed('NOPERM this user has no permissions'), 99)
+    await copy()
+    expect([opened.size, readSlots()]).toEqual([0, 0])
+  })
+
+  it('unseen, as a client waits there, gets no copy', async () => {
+    target.when(/^INFO clients/, () => bulk('# Clients\r\nblocked_clients:1\r\n'))
     await copy()
     expect([opened.size, readSlots()]).toEqual([0, 0])
   })

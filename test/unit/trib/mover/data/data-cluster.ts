@@ -73,6 +73,7 @@ export class DataCluster {
       operationId: 'data',
       touched: [],
       copied: undefined,
+      noteOpened: () => undefined,
       touch: (slots, copies) => this.touched.push({ slots, copies }),
       ...more,
     }

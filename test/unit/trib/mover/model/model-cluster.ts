@@ -124,6 +124,7 @@ export class ModelCluster {
       operationId: 'model',
       touched: [],
       copied: undefined,
+      noteOpened: () => undefined,
       touch: (slots, copies) => this.touched.push({ slots, ...(copies === undefined ? {} : { copies }) }),
     }
   }

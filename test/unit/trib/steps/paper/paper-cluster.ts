@@ -78,6 +78,7 @@ export class PaperCluster {
       signal: undefined,
       touched: [],
       copied: undefined,
+      noteOpened: () => undefined,
       touch: (slots) => void this.touched.push(...slots),
       ...own,
     }
