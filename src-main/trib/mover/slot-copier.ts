@@ -1,5 +1,5 @@
 import { replyBytes } from '../../resp/reply-value.ts'
-import { greatest } from '../../shared/extremes.ts'
+import { greatest, least } from '../../shared/extremes.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import { settingOf } from '../node-settings.ts'
 import { serverFacts } from '../../client/server-facts.ts'
@@ -121,10 +121,18 @@ export class SlotCopier {
  * many of them.
  */
 async function hasRoomForReplies(source: TribNode, mostBytes: number): Promise<boolean> {
-  const [room, limits] = await Promise.all([roomAt(source), settingOf(source, 'client-output-buffer-limit')])
-  const [, ...limitsBytes] = /^normal (\d+) (\d+)/.exec(limits ?? '')?.map(Number) ?? []
-  if (limitsBytes.some((limitBytes) => limitBytes > 0 && limitBytes < mostBytes)) return false
+  const [room, limitBytes] = await Promise.all([roomAt(source), replyLimitBytes(source)])
+  if (limitBytes < mostBytes) return false
   return room === undefined || room.freeBytes >= 2 * Math.min(mostBytes, room.limitBytes - room.freeBytes)
+}
+
+/** The size of its replies at which a node may close a connection. A share of `maxmemory` counts as the smallest. */
+async function replyLimitBytes(node: TribNode): Promise<number> {
+  const [ofOne = '', ofAll = ''] = await Promise.all(
+    ['client-output-buffer-limit', 'maxmemory-clients'].map((name) => settingOf(node, name)),
+  )
+  const limits = [...(/^normal (\d+) (\d+)/.exec(ofOne)?.slice(1) ?? []), ofAll]
+  return least([Infinity, ...limits.map((text) => parseInt(text)).filter((bytes) => bytes > 0)])
 }
 
 /**

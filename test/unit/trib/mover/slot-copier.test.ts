@@ -140,9 +140,12 @@ describe('no slot is copied from a source that', () => {
     expect(await canCopySlots((await cluster.ends()).source)).toBe(false)
   })
 
-  it('closes connections whose replies pile up', async () => {
-    const setting = ['client-output-buffer-limit', 'normal 8388608 0 0 slave 0 0 0 pubsub 0 0 0']
-    source.when(/^CONFIG GET client-output/, () => array(setting))
+  it.each([
+    ['client-output-buffer-limit', 'normal 8388608 0 0 slave 0 0 0 pubsub 0 0 0'],
+    ['maxmemory-clients', '4194304'],
+    ['maxmemory-clients', '5%'],
+  ])('closes connections whose replies pile up: %s %s', async (name, value) => {
+    source.when(new RegExp(`^CONFIG GET ${name}$`), () => array([name, value]))
     await copy()
     expect([opened.size, readSlots()]).toEqual([0, 0])
   })
