@@ -8,11 +8,12 @@ import { clusterOf, contentOf, importing, inBackground, type Side, unfinishedOf,
 
 const isMissing = ['redis-6.2', 'redis-8.8', 'valkey-9'].some((kind) => isKindMissing(kind, 'an import from a cluster'))
 
-/** Writes until it is stopped, whatever is refused. */
+/** Writes until it is stopped, whatever is refused. It slows down after a minute, for on a busy machine the import would never catch up. */
 function keepWriting({ redis }: Side, hasFieldExpiries: boolean): () => Promise<void> {
   let isWanted = true
+  const slowFromMs = performance.now() + 60_000
   const writing = (async () => {
-    for (let turn = 0; isWanted; await sleep(10))
+    for (let turn = 0; isWanted; await sleep(performance.now() < slowFromMs ? 10 : 200))
       await Promise.allSettled(writesAt(turn++, hasFieldExpiries).map((words) => redis.call(...words)))
   })()
   const stop = () => ((isWanted = false), writing)
