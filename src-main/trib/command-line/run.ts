@@ -1,3 +1,4 @@
+import { shellWord } from '../../shared/quoting/shell-word.ts'
 import { TribRefusal } from '../api.ts'
 import { parseTribArguments, subcommandFirst, type TribArguments, unknownWord, UsageError } from './arguments.ts'
 import type { TribConsole } from './console.ts'
@@ -93,9 +94,11 @@ async function withAnswers(args: TribArguments, { askSecret, saysYes }: TribCons
 function withAccessAdvice(error: unknown, session: TribSession): unknown {
   if (!(error instanceof TribRefusal) || error.operationId === undefined) return error
   const ways = allWaysText(session.args)
+  const journalFolder = session.args.options.get('journal-dir')
   const { credentials } = session.sourceAccess
   const advice = [
     ...(ways !== '' ? [`      Both need the options that it was started with. This run had: ${ways}`] : []),
+    ...(journalFolder === undefined ? [] : [`      Both need --journal-dir ${shellWord(journalFolder)}`]),
     ...(credentials !== undefined && credentials.renewal === undefined
       ? [`      Both need the source's credentials again: ${SOURCE_SECRETS}.`]
       : []),

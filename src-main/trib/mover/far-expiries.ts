@@ -9,9 +9,8 @@ import { sendToHolder } from './send-to-holder.ts'
 
 /** A year before the greatest expiry time that servers take. A JavaScript number holds it exactly. */
 export const LATEST_END_MS = 9_223_372_000_000_000_000
-const LOOK_AGAIN_MS = 1000
 
-const looks = new WeakMap<TribNode, { readonly atMs: number; readonly hasExpiries: boolean }>()
+const withExpiries = new WeakSet<TribNode>()
 const warned = new WeakSet<TribNode>()
 
 /**
@@ -45,11 +44,10 @@ export async function shortenFarExpiries(node: TribNode, keys: readonly Bytes[],
   warned.add(node)
 }
 
+/** Only a yes is remembered: a client may set the node's first expiry at any moment. */
 async function mayHaveExpiries(node: TribNode): Promise<boolean> {
-  const known = looks.get(node)
-  if (known !== undefined && (known.hasExpiries || performance.now() - known.atMs < LOOK_AGAIN_MS))
-    return known.hasExpiries
-  const hasExpiries = !(await infoOf(node, 'keyspace')).get(`db${node.database}`)?.includes('expires=0,')
-  looks.set(node, { atMs: performance.now(), hasExpiries })
-  return hasExpiries
+  if (withExpiries.has(node)) return true
+  if ((await infoOf(node, 'keyspace')).get(`db${node.database}`)?.includes('expires=0,') === true) return false
+  withExpiries.add(node)
+  return true
 }

@@ -101,7 +101,9 @@ export class KeyMover {
   }
 
   private get keysAtOnce(): number {
-    return Math.min(this.batch.current, this.context.meter.memoryGuard?.mostKeysAtOnce ?? Infinity)
+    const { meter, signal } = this.context
+    const throttledKeys = signal?.aborted === true ? Infinity : Math.ceil(meter.mostKeysPerSecond ?? Infinity)
+    return Math.min(this.batch.current, meter.memoryGuard?.mostKeysAtOnce ?? Infinity, throttledKeys)
   }
 
   private async migrate(batches: readonly (readonly Bytes[])[]): Promise<void> {
@@ -187,8 +189,8 @@ export class KeyMover {
 
   private async sendAll(batches: readonly (readonly Bytes[])[], replace: boolean): Promise<(Bytes | undefined)[]> {
     const guard = await FailoverGuard.of(this.ends.target, this.context)
-    await shortenFarExpiries(this.ends.source, batches.flat(), this.context.onEvent)
     await guard.confirm()
+    await shortenFarExpiries(this.ends.source, batches.flat(), this.context.onEvent)
     const replies = await this.ends.source.sendAll(
       batches.map((keys) => this.commandFor(keys, replace, guard.timeoutMs)),
       this.replyTimeoutMs,

@@ -19,7 +19,7 @@ import { tellNewOwner, tellOthers } from './hand-over.ts'
 import { migrationAddress, refuseOldAuthentication } from './migration-address.ts'
 import { waitForOldPackets } from './old-packets.ts'
 import { chunksOf, ChunkSize, type SlotChunk } from './slot-chunks.ts'
-import { countKeys, keysInSlots } from './slot-commands.ts'
+import { countKeys, countSelected, keysInSlots } from './slot-commands.ts'
 import { SlotCopier } from './slot-copier.ts'
 import { SlotEmptier } from './slot-emptier.ts'
 import { SlotStates } from './slot-states.ts'
@@ -51,7 +51,6 @@ export class SlotMover {
   private readonly target: TribNode
   private readonly states: SlotStates
   private readonly emptier: SlotEmptier
-  private readonly watch: BigKeyWatch
   /** Undefined if the user set a batch size for MIGRATE, or if the nodes' clocks can't be compared. */
   private readonly copier: SlotCopier | undefined
   private readonly guard: FailoverGuard
@@ -76,7 +75,6 @@ export class SlotMover {
     target: TribNode,
     facts: {
       readonly targetAddress: NodeAddress
-      readonly watch: BigKeyWatch
       readonly guard: FailoverGuard
       readonly sourceGuard: SourceGuard
       readonly sourceRun: string | undefined
@@ -91,7 +89,6 @@ export class SlotMover {
     this.target = target
     this.states = new SlotStates(source, target, move, context.signal)
     this.emptier = new SlotEmptier({ source, target, targetAddress: facts.targetAddress }, context)
-    this.watch = facts.watch
     this.guard = facts.guard
     this.sourceGuard = facts.sourceGuard
     this.marks = { ownerRun: facts.sourceRun, holderHistory: facts.targetHistory }
@@ -119,15 +116,13 @@ export class SlotMover {
     await refuseOldAuthentication(source, context.access.credentials)
     await Promise.all([cancelDeadExports(source, target, move.slots), cancelDeadExports(target, source, move.slots)])
     await waitForOldPackets({ importer: target, owner: source, ownerId: move.sourceId }, context)
-    const [targetAddress, watch, { runId }, differenceMs] = await Promise.all([
+    const [targetAddress, { runId }, differenceMs] = await Promise.all([
       migrationAddress(source, target, move.targetId, context.access.credentials),
-      BigKeyWatch.of(source),
       serverFacts(source),
       clockDifferenceMs(source, target),
     ])
     return new SlotMover(move, context, source, target, {
       targetAddress,
-      watch,
       guard: await FailoverGuard.of(target, context),
       sourceGuard: await SourceGuard.of(source, move, context),
       targetHistory: await formerHistoryOf(target),
@@ -236,7 +231,9 @@ export class SlotMover {
     const { slots, counts } = chunk
     this.copied = []
     this.context.touch(slots)
-    const large = await this.refuseBig(chunk)
+    // The source's data may have grown since the move began.
+    const watch = await BigKeyWatch.of(this.source)
+    const large = await this.refuseBig(slots, watch)
     const startedAt = performance.now()
     const owned = await this.states.import(slots, this.halfMoved)
     const begun = { chunk, owned, opened: new Set<number>(), importMs: performance.now() - startedAt }
@@ -247,7 +244,7 @@ export class SlotMover {
           owned.has(slot) || large.has(slot) || this.halfMoved.has(slot) ? [] : [{ slot, keyCount: counts[i]! }],
         ),
         begun.opened,
-        this.watch.isNeeded ? MAX_COPIED_BYTES : this.watch.usedBytes,
+        watch.isNeeded ? MAX_COPIED_BYTES : watch.usedBytes,
       )
       this.context.noteOpened(this.copied)
       await this.tryTarget(slots.filter((slot, i) => counts[i]! > 0 && !owned.has(slot) && !begun.opened.has(slot)))
@@ -360,24 +357,25 @@ export class SlotMover {
    * Looks for big keys before the slots are opened, so that a refusal leaves nothing behind.
    * @returns the slots that are too large to be copied
    */
-  private async refuseBig({ slots, counts }: SlotChunk): Promise<ReadonlySet<number>> {
+  private async refuseBig(slots: readonly number[], watch: BigKeyWatch): Promise<ReadonlySet<number>> {
     const large = new Set<number>()
-    if (!this.watch.isNeeded) return large
+    if (!watch.isNeeded) return large
     let chunkBytes = 0
     for (const source of await inEachDatabase(this.source)) {
+      const counts = await countSelected(source, slots)
       for (const [i, slot] of slots.entries()) {
         if (counts[i] === 0) continue
         await this.endIfStopped()
         const [keys = []] = await keysInSlots(source, [slot], [counts[i]! + 16])
         const sizes = await keySizes(source, keys)
-        const big = this.watch.bigOf(slot, keys, sizes)
+        const big = watch.bigOf(slot, keys, sizes)
         if (big.length > 0 && !this.context.settings.moveBigKeys) throw refuseBigKeys(big, source.name)
         const slotBytes = sizes.reduce((sum, size) => sum + size, 0)
         if (slotBytes > MAX_COPIED_BYTES) large.add(slot)
         chunkBytes += slotBytes
       }
     }
-    if (chunkBytes > this.watch.limitBytes) for (const slot of slots) this.emptier.heavy.add(slot)
+    if (chunkBytes > watch.limitBytes) for (const slot of slots) this.emptier.heavy.add(slot)
     return large
   }
 

@@ -118,8 +118,9 @@ describe('an operation that was interrupted', () => {
     second.next(/SETSLOT \d+ IMPORTING/, new Error('ERR not now'), 2)
     const { exitCode, problems } = await trib(cluster, `${RESHARD} --yes --journal-dir ${folder}`)
     cluster.nodes.forEach((node) => (node.heard.length = 0))
-    expect([exitCode, problems.at(-2)]).toEqual([
+    expect([exitCode, problems.at(-1), problems.at(-3)]).toEqual([
       1,
+      expect.stringContaining('Both need --journal-dir '),
       expect.stringMatching(/^ {6}To continue: slotscope trib resume reshard-/),
     ])
     return problems.at(-2)!.split(' ').at(-1)!

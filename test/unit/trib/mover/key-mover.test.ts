@@ -40,6 +40,19 @@ function migrated({ source }: ModelCluster): (readonly [count: number, timeoutMs
 }
 
 describe('keys on their way', () => {
+  it('go no more at a time than the throttle allows in a second', async () => {
+    const { cluster, move } = await start({ batchKeys: 100, keysPerSecond: 20 })
+    await move(keysOf(1, 25))
+    expect(migrated(cluster).map(([count]) => count)).toEqual([1, 20, 5])
+  })
+
+  it('are looked at for far expiry times before each MIGRATE, although the source had none a moment ago', async () => {
+    const { cluster, move } = await start({ batchKeys: 2 })
+    await move(keysOf(1, 4))
+    const asked = cluster.source.heard.flatMap((command) => /^(INFO keyspace|MIGRATE)/.exec(command)?.[0] ?? [])
+    expect(asked).toEqual(Array.from({ length: 3 }, () => ['INFO keyspace', 'MIGRATE']).flat())
+  })
+
   it('go as many at a time as was asked for, one alone first: its node stands still if the target is out of reach', async () => {
     const { cluster, move } = await start({ batchKeys: 3 })
     await move(keysOf(1, 5), keysOf(2, 2), [], keysOf(3, 1))
@@ -69,7 +82,7 @@ describe('keys on their way', () => {
   it('are held back to what was asked for', async () => {
     const { move } = await start({ batchKeys: 10, keysPerSecond: 5 })
     await move(keysOf(1, 30))
-    expect(performance.now()).toBe(4000)
+    expect(performance.now()).toBe(5000)
   })
 
   it.each([

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { moveSlots } from '../../../../src-main/trib/mover/move-slots.ts'
 import { tagOfSlot } from '../../../tools/support/people-data/slot-tags.ts'
 import { ModelCluster } from './model/model-cluster.ts'
 import { failed, LOST, SILENCE } from './model/reply.ts'
@@ -77,6 +78,15 @@ describe('a key that would stop its node for too long', () => {
     cluster.source.sizes.set(`{${tagOfSlot(2)}}:big`, LIMIT + 1)
     return cluster
   }
+
+  it('is found if it has come to an empty slot since the move began', async () => {
+    const cluster = start()
+    const key = `{${tagOfSlot(2)}}:big`
+    const move = { sourceId: cluster.source.nodeId, targetId: cluster.target.nodeId, slots: SLOTS }
+    const context = cluster.context(BY_MIGRATE)
+    const touch = () => [cluster.source.keys().set(key, 'big'), cluster.source.sizes.set(key, LIMIT + 1)]
+    await expect(moveSlots(move, { ...context, touch })).rejects.toMatchObject({ code: 'BIG_KEYS' })
+  })
 
   it.each([0, 4])('is named before any slot is opened, in database %i', async (database) => {
     const cluster = startWithBigKey(database)
