@@ -1,5 +1,5 @@
 import { execSync } from 'node:child_process'
-import { readFileSync, rmSync } from 'node:fs'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { english } from '../../../src-main/shared/message.ts'
@@ -160,15 +160,26 @@ it.skipIf((['redis-server', 'valkey-8'] as const).some((kind) => isKindMissing(k
     const { nodes, args } = await startCluster('redis-server', { replicaCount: 2, timeoutMs: 4000 })
     const [a, b, c, other, { port, folder }] = nodes
     const [ids, id] = [await Promise.all([a, other].map(idOf)), await idOf(nodes[4])]
-    const upgrade = async (i: number) => {
+    const upgrade = async (i: number, whileDown = () => undefined) => {
       await nodes[i].crash()
+      whileDown()
       nodes[i] = await startNode('valkey-8', nodes[i].port, args, nodes[i].folder)
     }
-    for (const i of [3, 4]) await upgrade(i)
-    await until('the shard ids differ', () => {
-      const text = readFileSync(join(folder, 'nodes.conf'), 'utf8')
-      return new Set(ids.map((each) => new RegExp(`^${each} .*shard-id=(\\w+)`, 'm').exec(text)[1])).size === 2
-    })
+    const file = join(folder, 'nodes.conf')
+    const before = readFileSync(file)
+    await upgrade(3)
+    // It depends on which of the two answers first, so the upgrade may have to be done again.
+    await until(
+      'the shard ids differ',
+      async () => {
+        await upgrade(4, () => writeFileSync(file, before))
+        await untilInfo(nodes[4], 'master_link_status:up')
+        await nodes[4].call('cluster', 'saveconfig')
+        const text = readFileSync(file, 'utf8')
+        return new Set(ids.map((each) => new RegExp(`^${each} .*shard-id=(\\w+)`, 'm').exec(text)[1])).size === 2
+      },
+      60_000,
+    )
     await untilInfo(nodes[3], 'master_link_status:up')
     await nodes[4].crash()
     const { stdout } = await run(
