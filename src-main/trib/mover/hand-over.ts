@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { replyItems } from '../../resp/reply-value.ts'
 import type { StepContext } from '../operation/operation-context.ts'
-import type { SlotMove } from '../plan/plan-primary.ts'
+import type { Ends } from '../operation/present-primary.ts'
 import { slotsOf } from '../../shared/slots.ts'
 import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../../client/server-facts.ts'
@@ -12,7 +12,6 @@ import { nameOwner } from './hearing.ts'
 import { waitForPongs } from './open-pings.ts'
 import { LONG_TIMEOUT_MS, setSlot, setSlots } from './slot-commands.ts'
 
-type Ends = Pick<SlotMove, 'sourceId' | 'targetId'>
 type Nodes = Pick<StepContext, 'nodes'>
 
 /** A source that has just become a replica closes its connections, and may take a moment to answer again. */

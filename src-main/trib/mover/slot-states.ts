@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../shared/bytes.ts'
 import { moveMessages } from '../messages/move.ts'
-import type { SlotMove } from '../plan/plan-primary.ts'
+import type { Ends } from '../operation/present-primary.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { takeSlots } from './hand-over.ts'
@@ -10,16 +10,14 @@ import { countKeys, setSlots } from './slot-commands.ts'
 const TRIM_MS = 60_000
 const TRIM_POLL_MS = 100
 
-type Ids = Pick<SlotMove, 'sourceId' | 'targetId'>
-
 /** Opens and closes slots at the two ends of a move, and leaves none open without need when a node refuses. */
 export class SlotStates {
   private readonly source: TribNode
   private readonly target: TribNode
-  private readonly ids: Ids
+  private readonly ids: Ends
   private readonly signal: AbortSignal | undefined
 
-  constructor(source: TribNode, target: TribNode, ids: Ids, signal: AbortSignal | undefined) {
+  constructor(source: TribNode, target: TribNode, ids: Ends, signal: AbortSignal | undefined) {
     this.source = source
     this.target = target
     this.ids = ids

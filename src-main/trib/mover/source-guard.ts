@@ -2,14 +2,13 @@ import { sortedRanges, rangesText } from '../../shared/slots.ts'
 import { moveMessages } from '../messages/move.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
-import type { SlotMove } from '../plan/plan-primary.ts'
+import type { Ends } from '../operation/present-primary.ts'
 import { TribRefusal } from '../refusal.ts'
 import { type ReplicaState, ReplicaWatch, takeoverIn } from '../replica-watch.ts'
 import type { TribNode } from '../trib-node.ts'
 
 const VOTE_REQUESTS = 'cluster_stats_messages_auth-req_sent'
 
-type Ends = Pick<SlotMove, 'sourceId' | 'targetId'>
 type Context = Pick<OperationContext, 'nodes' | 'onEvent' | 'signal'>
 
 /**

@@ -1,14 +1,12 @@
 import type { StepContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
-import type { SlotMove } from '../plan/plan-primary.ts'
+import type { Ends } from '../operation/present-primary.ts'
 import { slotsOf } from '../../shared/slots.ts'
 import type { TribNode } from '../trib-node.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import { moveMessages } from '../messages/move.ts'
 import { waitForOldPackets } from './old-packets.ts'
 import { LONG_TIMEOUT_MS, setEverySlot, setSlot } from './slot-commands.ts'
-
-type Ends = Pick<SlotMove, 'sourceId' | 'targetId'>
 
 /**
  * Makes half-moved slots the target's, which then gives them back. This is the way out when the target's memory is full and the slots can't

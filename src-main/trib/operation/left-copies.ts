@@ -9,8 +9,8 @@ import { listAllJournals } from './journal.ts'
 import type { CopiedSlots, JournalState } from './journal-record.ts'
 
 /*
- * A move that was interrupted may have left copies at its target, and a rollback at the source. Only its journal tells them from keys that have moved, so a repair or
- * another move would bring back what clients have deleted or changed since.
+ * A move that was interrupted may have left copies at its target, and a rollback at the source. Only its journal tells them from keys that
+ * have moved, so a repair or another move would bring back what clients have deleted or changed since.
  */
 
 export function journalsWithCopies(place: JournalPlace): JournalState[] {
