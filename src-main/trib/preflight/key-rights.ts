@@ -12,10 +12,13 @@ import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
 
-/** TYPE would pass with either right. PEXPIRE needs the right to write, and fails at its argument before it does. */
+/**
+ * PTTL needs the right to read. TYPE passes with either right, and is there for a user who may not run PTTL. PEXPIRE needs the right to
+ * write, and fails at its argument before it does.
+ */
 const PROBES = {
-  read: [['PTTL']],
-  move: [['PTTL'], ['PEXPIRE', 'slotscope:probe']],
+  read: [['PTTL'], ['TYPE']],
+  move: [['PTTL'], ['TYPE'], ['PEXPIRE', 'slotscope:probe']],
 } as const
 
 type Access = keyof typeof PROBES

@@ -199,6 +199,24 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a change of a cluster', () =>
     },
   )
 
+  it.for(['redis-6.2', 'redis-8.8'] as const)(
+    'opens no slot on %s for a user with a key pattern who may not run PTTL',
+    async (kind, { skip }) => {
+      skip(isKindMissing(kind, 'key patterns'))
+      const { cluster, source } = await threePrimaries(kind)
+      await fill(source, namesIn(2000, 50), 'value')
+      for (const node of cluster.nodes)
+        await node.call('acl', 'setuser', 'some', 'on', '>secret', '~other:*', '+@all', '-pttl', '-pexpire')
+      expect(
+        await cluster.trib(...reshard(cluster, '--migration', 'keys', '--user', 'some', '-a', 'secret')),
+      ).toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining('may not access the key key:'),
+      })
+      expect([await openSlots(cluster.nodes), await slotsAt(source)]).toEqual([[], '0-5460'])
+    },
+  )
+
   it('opens no slot for a user who may not run RESTORE-ASKING', async () => {
     const { cluster, source } = await threePrimaries('redis-7.4')
     await writeMixed(source, namesIn(2000, 500))
