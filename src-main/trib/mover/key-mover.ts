@@ -101,9 +101,7 @@ export class KeyMover {
   }
 
   private get keysAtOnce(): number {
-    const { meter, signal } = this.context
-    const throttledKeys = signal?.aborted === true ? Infinity : Math.ceil(meter.mostKeysPerSecond ?? Infinity)
-    return Math.min(this.batch.current, meter.memoryGuard?.mostKeysAtOnce ?? Infinity, throttledKeys)
+    return Math.min(this.batch.current, this.context.meter.mostKeysAtOnce(this.context.signal))
   }
 
   private async migrate(batches: readonly (readonly Bytes[])[]): Promise<void> {

@@ -39,6 +39,12 @@ export class MoveMeter {
     this.paceStart = { limit: throttle.keysPerSecond, keys: 0 }
   }
 
+  /** How many keys the memory guard and the throttle let go together. Once the work is stopped, the throttle has no say. */
+  mostKeysAtOnce(signal?: AbortSignal): number {
+    const throttledKeys = signal?.aborted === true ? Infinity : Math.ceil(this.mostKeysPerSecond ?? Infinity)
+    return Math.min(this.memoryGuard?.mostKeysAtOnce ?? Infinity, throttledKeys)
+  }
+
   /** Undefined without a throttle. */
   get mostKeysPerSecond(): number | undefined {
     return this.throttle.keysPerSecond
@@ -89,7 +95,7 @@ export class MoveMeter {
   /** Cuts a batch into as many as the memory guard and the throttle want. Each is cut only when the one before has been sent. */
   *portions<T>(keys: readonly T[]): Generator<readonly T[]> {
     for (let at = 0, count; at < keys.length; at += count) {
-      count = Math.min(this.memoryGuard?.mostKeysAtOnce ?? keys.length, Math.ceil(this.mostKeysPerSecond ?? Infinity))
+      count = this.mostKeysAtOnce()
       yield keys.slice(at, at + count)
     }
   }
