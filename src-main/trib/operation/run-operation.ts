@@ -24,7 +24,7 @@ import { english } from '../../shared/message.ts'
 import { tribMessages } from '../messages/trib.ts'
 import { reachable } from '../verify/holders.ts'
 import { lossInMovedSlots } from '../verify/moved-earlier.ts'
-import { verifying } from '../verify/verification.ts'
+import { keepDoubt, verifying } from '../verify/verification.ts'
 import { ArrivingKeys } from './arriving-keys.ts'
 import { markConnections } from './connection-marks.ts'
 import { Executor } from './executor.ts'
@@ -226,8 +226,12 @@ export async function dropCopiesOf(
   const { header } = unfinished(operationId, folder)
   await withCluster(header.plan, operationId, header.settings, request, async (context) => {
     const { journal, state } = Journal.reopen(folder, operationId)
+    const onEvent: TribListener = (event) => {
+      if (event.kind === 'warning') keepDoubt({ folder, operationId }, event.text)
+      context.onEvent(event)
+    }
     await closing(journal, async () => {
-      splits = await new Executor(header.plan.steps, journal, context, state).dropCopies(steps)
+      splits = await new Executor(header.plan.steps, journal, { ...context, onEvent }, state).dropCopies(steps)
     })
   })
   return splits

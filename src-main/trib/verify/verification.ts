@@ -297,7 +297,16 @@ class Verification implements OperationVerification {
   }
 }
 
-function pathOf({ folder, operationId }: VerificationRequest, ending: 'json' | 'txt'): string {
+/** Adds a warning to an interrupted operation's verification, so that its resume or rollback repeats it. */
+export function keepDoubt(place: Place, text: Message): void {
+  const path = pathOf(place, 'json')
+  const kept = loadBaseline(path)
+  if (kept !== undefined) saveBaseline(path, { ...kept, lastingDoubts: [...(kept.lastingDoubts ?? []), english(text)] })
+}
+
+type Place = Pick<VerificationRequest, 'folder' | 'operationId'>
+
+function pathOf({ folder, operationId }: Place, ending: 'json' | 'txt'): string {
   return join(folder, 'verification', `${operationId}.${ending}`)
 }
 

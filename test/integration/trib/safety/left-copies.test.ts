@@ -23,6 +23,19 @@ describe.skipIf(isKindMissing('redis-server', 'a killed move'))('a killed move',
     expect([await sizesOf(source, target), await openSlots(cluster.nodes)]).toEqual([[0, 2000], []])
   })
 
+  it('stays not fully verified in a resume after a fix has warned', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-server')
+    await fillSlots(source, [0], 2000)
+    const { child, ended } = await startMove(cluster, '0', '--throttle', '200')
+    await until('keys have arrived', async () => (await keysOfSlots(target, [0])) > 0, 30_000)
+    child.kill('SIGKILL')
+    await ended
+    const operation = await unfinished(cluster)
+    await source.call('cluster', 'setslot', 0, 'stable')
+    expectSuccess(await cluster.trib('fix', cluster.address(2), '--yes'))
+    expect((await cluster.trib('resume', operation)).stdout).toMatch(/may be back[^]*Not fully verified/)
+  })
+
   it('is rolled back without a second delivery to a client that still waits at the source', async () => {
     const { cluster, source, target } = await threePrimaries('redis-server')
     const queue = `{${tagOfSlot(0)}}:queue`
