@@ -123,9 +123,10 @@ describe.skipIf(isKindMissing('redis-7.4', 'a target that fails over'))(
   },
 )
 
-describe.skipIf(isKindMissing('redis-7.4', 'a killed rollback'))(
-  'a killed rollback that has left copies at the source',
-  () => {
+describeOn(
+  variants(['redis-6.2', 'redis-7.4', 'redis-8'], 'redis-7.4'),
+  'a killed rollback that has left copies at the source, on %s',
+  (kind) => {
     it.each([
       { then: 'fix', failover: 'no node' },
       { then: 'fix', failover: 'the source' },
@@ -133,7 +134,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'a killed rollback'))(
       { then: 'rollback', failover: 'the source' },
       { then: 'rollback', failover: 'the target' },
     ])('brings back no deleted key in a $then after $failover has failed over', async ({ then, failover }) => {
-      const cluster = await TribCluster.start('redis-7.4', { primaries: 3, replicas: 1 })
+      const cluster = await TribCluster.start(kind, { primaries: 3, replicas: 1 })
       onTestFinished(() => cluster.stop())
       const [source, target] = cluster.nodes
       const [sourceReplica, targetReplica] = [await replicaOf(cluster, 0), await replicaOf(cluster, 1)]

@@ -2,9 +2,10 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
-import { sizesOf } from './filled-cluster.ts'
+import { until } from '../../../tools/support/until.ts'
+import { sizesOf, threePrimaries } from './filled-cluster.ts'
 import { fill, withServer } from './import-lab.ts'
-import { expectSuccess } from './move-lab.ts'
+import { expectSuccess, fillSlots, startMove } from './move-lab.ts'
 
 const NAMES = Array.from({ length: 3000 }, (_, i) => `{b}${i}`)
 
@@ -34,6 +35,17 @@ describe.skipIf(isKindMissing('redis-7.4', 'the greatest expiry time'))('keys wi
       ),
     )
     await expectAll(cluster.nodes[1]!)
+  })
+
+  it('move although they got it during the move, from a node that had no expiry before', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-7.4')
+    await fillSlots(source, [0], 5000)
+    await fill(source, NAMES, 'value')
+    const { ended } = await startMove(cluster, '0,3300', '--throttle', '1000', '--pipeline', '3000')
+    await until('keys have arrived', async () => (await sizesOf(target))[0] > 0, 30_000)
+    await Promise.all(NAMES.map((name) => source.call('pexpireat', name, '9223372036854775807')))
+    expectSuccess(await ended)
+    expect([await sizesOf(target), Number(await target.call('ttl', NAMES[0])) > 9.2e15]).toEqual([[8000], true])
   })
 
   it.each([[[]], [['--live', '--yes']]])('are imported (%j)', async (options) => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { sizesOf, threePrimaries } from './filled-cluster.ts'
-import { expectSuccess, fillSlots, slotRun } from './move-lab.ts'
+import { expectSuccess, fillSlots, slotRun, startMove } from './move-lab.ts'
 
 it.skipIf(isKindMissing('redis-server', 'a source with little room')).each([
   { what: 'one large slot', slots: [3300], keyCount: 400 },
@@ -51,3 +51,25 @@ it.skipIf(isKindMissing('redis-server', 'a user without DEL'))(
     expect(await sizesOf(source, target)).toEqual([0, 1000])
   },
 )
+
+it.skipIf(isKindMissing('redis-server', 'a throttle')).each([[[]], [['--pipeline', '1000']]])(
+  'a slot with more keys than the throttle allows in a second does not go at once (%j)',
+  async (options) => {
+    const { cluster, source, target } = await threePrimaries('redis-server')
+    await fillSlots(source, [0], 400)
+    await source.call('config', 'set', 'slowlog-log-slower-than', 0, 'slowlog-max-len', 10_000)
+    expectSuccess(await (await startMove(cluster, '0', '--throttle', '200', ...options)).ended)
+    const commands = (await source.call('slowlog', 'get', -1)).map((entry) => entry[3])
+    const keyCounts = commands.filter(([name]) => name === 'MIGRATE').map(keyCountOf)
+    expect([Math.max(...keyCounts), await sizesOf(target)]).toEqual([
+      expect.toSatisfy((most) => most > 1 && most <= 200),
+      [400],
+    ])
+  },
+)
+
+/** The slow log ends a long command with the number of arguments that it leaves out. */
+function keyCountOf(words: string[]): number {
+  const more = /^\.\.\. \((\d+) more/.exec(words.at(-1))
+  return words.length - words.indexOf('KEYS') - 1 + (more === null ? 0 : Number(more[1]) - 1)
+}
