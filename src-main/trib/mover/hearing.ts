@@ -14,8 +14,13 @@ const LAST_POLL_MS = 20
  * @returns false if it still doesn't when gossip should have told it
  * @throws ConnectFailure
  */
-export async function hasHeard(node: TribNode, slots: readonly number[], ownerId: string): Promise<boolean> {
-  const endsAt = performance.now() + HEARD_MS
+export async function hasHeard(
+  node: TribNode,
+  slots: readonly number[],
+  ownerId: string,
+  timeoutMs = HEARD_MS,
+): Promise<boolean> {
+  const endsAt = performance.now() + timeoutMs
   for (let pollMs = FIRST_POLL_MS; performance.now() < endsAt; pollMs = Math.min(pollMs * 2, LAST_POLL_MS)) {
     const owner = (await node.view()).lines.find(({ nodeId }) => nodeId === ownerId)
     if (slots.every((slot) => owner?.slotRanges.some(([first, last]) => first <= slot && slot <= last))) return true

@@ -124,6 +124,8 @@ async function filledCluster(kind: RealKind, shape: Shape): Promise<TribCluster>
   const cluster = await TribCluster.start(kind, { primaries: 4, extra: ['--cluster-node-timeout', '15000'] })
   const sources = cluster.nodes.slice(0, shape.sourceCount)
   await Promise.all(sources.map((node, place) => fill(node, place * SLOTS_PER_NODE, slotsPerSourceOf(shape), shape)))
+  // On a server that has run scripts, trib first watches for a second whether clients still do.
+  await Promise.all(sources.map((node) => node.call('config', 'resetstat')))
   await until('its cli finds the cluster whole', async () => (await cluster.redisCliCheck()).code === 0)
   return cluster
 }

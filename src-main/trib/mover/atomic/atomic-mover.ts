@@ -13,6 +13,7 @@ import type { Message } from '../../../shared/message.ts'
 import { moveMessages } from '../../messages/move.ts'
 import { tribMessages } from '../../messages/trib.ts'
 import { reachable, unlessGone } from '../../verify/holders.ts'
+import { hasHeard } from '../hearing.ts'
 import { countKeys } from '../slot-commands.ts'
 import { stoppedAtSafePoint } from '../stopping.ts'
 import type { AtomicDialect, AtomicServer, MigrationEnds, MigrationReport } from './atomic-server.ts'
@@ -22,6 +23,7 @@ import { librariesObstacle } from './sent-libraries.ts'
 import { lostWritesText, UnsafeWrites, type UnsafeWrite } from './unsafe-writes.ts'
 
 const POLL_MS = 50
+const FIRST_POLL_MS = 5
 /**
  * Each migration is one snapshot and one pause of writes, and can't be stopped halfway without starting again. So it takes no more keys
  * than we would want to send twice.
@@ -129,7 +131,7 @@ export class AtomicMover {
           elapsedMs: Math.round(saidAt - startedAt),
         })
       }
-      await delay(POLL_MS * 4)
+      await untilNextPoll(startedAt, POLL_MS * 4)
     }
   }
 
@@ -197,7 +199,7 @@ export class AtomicMover {
   }
 
   private async account({ slots, counts }: Job): Promise<void> {
-    await this.untilSourceKnows(slots)
+    await hasHeard(this.ends.source, slots, this.ends.targetId, GOSSIP_MS)
     await this.context.verification?.afterBatch({ ...this.move, sourceId: this.ends.sourceId, slots })
     const { meter, onEvent } = this.context
     meter.keysMoved(
@@ -214,16 +216,6 @@ export class AtomicMover {
       }),
     )
   }
-
-  private async untilSourceKnows(slots: readonly number[]): Promise<void> {
-    const endsAt = performance.now() + GOSSIP_MS
-    while (performance.now() < endsAt) {
-      const { lines } = await this.ends.source.view()
-      const known = new Set(slotsOf(lines.find(({ nodeId }) => nodeId === this.ends.targetId)?.slotRanges ?? []))
-      if (slots.every((slot) => known.has(slot))) return
-      await delay(POLL_MS)
-    }
-  }
 }
 
 /**
@@ -239,9 +231,10 @@ export async function followMigration(
 ): Promise<MigrationReport> {
   const { source, target } = ends
   let said: MigrationReport | undefined
-  let saidAt = performance.now()
+  const startedAt = performance.now()
+  let saidAt = startedAt
   let isCancelling = false
-  const turnEndsAt = saidAt + TURN_MS
+  const turnEndsAt = startedAt + TURN_MS
   let excusedRetries = 0
   let pauseEndsAt = Infinity
   for (;;) {
@@ -271,8 +264,13 @@ export async function followMigration(
       isCancelling = await server.cancel(ends, name)
       if (isInVain && isCancelling) return { ...report, outcome: 'failed' }
     }
-    await delay(POLL_MS)
+    await untilNextPoll(startedAt)
   }
+}
+
+/** Most migrations take a few milliseconds, so polls begin close together. */
+function untilNextPoll(startedAt: number, mostMs = POLL_MS): Promise<void> {
+  return delay(Math.min(mostMs, Math.max(FIRST_POLL_MS, Math.round((performance.now() - startedAt) / 10))))
 }
 
 /** A source that gives away its last slot becomes a replica of the target, and forgets its migrations in the sync. */

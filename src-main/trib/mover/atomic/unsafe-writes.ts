@@ -1,4 +1,5 @@
 import { callsIn } from '../../../client/replies/info.ts'
+import { serverFacts } from '../../../client/server-facts.ts'
 import { setTimeout as delay } from 'node:timers/promises'
 import { asciiUpper } from '../../../shared/ascii.ts'
 import { replyBytes, replyItems, type RespValue } from '../../../resp/reply-value.ts'
@@ -12,6 +13,12 @@ import { unlessGone } from '../../verify/holders.ts'
 import { DROPPED_COMMANDS, HASH_COMMANDS, PROVEN_COMMANDS, SCRIPT_COMMANDS } from './proven-commands.ts'
 
 const QUIET_MS = 1000
+
+/** Calls by command. */
+type Counts = ReadonlyMap<string, number>
+
+/** By the server's run id: its counts before the last wait. A plan and its run both ask, and counts that still hold need no second wait. */
+const waitedSince = new Map<string, Counts>()
 
 export interface UnsafeWrite {
   /** In upper case. */
@@ -28,7 +35,7 @@ export class UnsafeWrites {
   private readonly source: TribNode
   /** By command. */
   private readonly isUnsafe = new Map<string, boolean>()
-  private before: ReadonlyMap<string, number> = new Map()
+  private before: Counts = new Map()
   /** At any look since the watch began. */
   private hasExpiringFields = false
 
@@ -46,19 +53,24 @@ export class UnsafeWrites {
   /** One that clients keep sending. Takes a second if they ever have. @throws ConnectFailure */
   static async running(source: TribNode): Promise<UnsafeWrite | undefined> {
     const writes = await UnsafeWrites.watch(source)
-    return [...writes.before.keys()].every((name) => writes.isProven(name))
-      ? undefined
-      : delay(QUIET_MS).then(() => writes.seen())
+    const { runId } = await serverFacts(source)
+    const earlier = runId === undefined ? undefined : waitedSince.get(runId)
+    if (writes.sentBetween(earlier ?? new Map(), writes.before).length === 0) return undefined
+    await delay(QUIET_MS)
+    if (runId !== undefined) waitedSince.set(runId, writes.before)
+    return writes.seen()
   }
 
   /** The worst that clients have sent since the watch began. */
   async seen(): Promise<UnsafeWrite | undefined> {
-    // CONFIG RESETSTAT may have lowered a count.
-    const names = [...((await unlessGone(() => this.counts())) ?? [])].flatMap(([name, count]) =>
-      count === this.before.get(name) || this.isProven(name) ? [] : [name],
-    )
+    const names = this.sentBetween(this.before, (await unlessGone(() => this.counts())) ?? new Map())
     const name = names.find((one) => DROPPED_COMMANDS.has(one)) ?? names[0]
     return name === undefined ? undefined : { command: asciiUpper(name), isDropped: DROPPED_COMMANDS.has(name) }
+  }
+
+  /** CONFIG RESETSTAT may have lowered a count. */
+  private sentBetween(before: Counts, after: Counts): string[] {
+    return [...after].flatMap(([name, count]) => (count === before.get(name) || this.isProven(name) ? [] : [name]))
   }
 
   private async counts(): Promise<Map<string, number>> {

@@ -2,6 +2,8 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { Redis } from 'ioredis'
 import { expect, it, onTestFinished } from 'vitest'
 import { PROVEN_COMMANDS } from '../../../../src-main/trib/mover/atomic/proven-commands.ts'
+import { UnsafeWrites } from '../../../../src-main/trib/mover/atomic/unsafe-writes.ts'
+import { TribNode } from '../../../../src-main/trib/trib-node.ts'
 import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { variants } from '../../../tools/support/tier.ts'
@@ -89,6 +91,19 @@ describeOn(NEWEST, 'scripts at %s', (kind) => {
     const { ended } = await slowMigration(cluster, SLOT, '--migration', 'atomic')
     await count(source)
     expect((await ended).stdout).toMatch(/Clients sent EVAL.*Not fully verified/s)
+  })
+
+  it('are noticed if they begin again after a look that found none', async () => {
+    const { source } = await threePrimaries(kind)
+    const node = await TribNode.connect({ host: '127.0.0.1', port: source.port }, {})
+    onTestFinished(() => node.close())
+    await count(source)
+    expect([await UnsafeWrites.running(node), await UnsafeWrites.running(node)]).toEqual([undefined, undefined])
+    await count(source)
+    let isOver = false
+    const looking = UnsafeWrites.running(node).finally(() => (isOver = true))
+    while (!isOver) await Promise.all([count(source), delay(20)])
+    expect(await looking).toEqual({ command: 'EVAL', isDropped: false })
   })
 
   it('make keys move one by one only while clients keep sending them', async () => {

@@ -142,7 +142,7 @@ describe('a migration', () => {
   })
 
   it.each([
-    [30, 0, true],
+    [3, 0, true],
     [300, 0, undefined],
     [9000, MINUTE_MS, undefined],
   ])(
@@ -162,15 +162,15 @@ describe('a migration', () => {
   })
 })
 
-describe('at the very end of its time, the 50 ms between two looks included,', () => {
+describe('at the very end of its time, the 5 ms between its first two looks included,', () => {
   it('a migration that says the same for an hour goes on', async () => {
-    expect((await run(serverSaying([running('a'), running('a'), DONE], 60 * MINUTE_MS - 50))).report.outcome).toBe(
+    expect((await run(serverSaying([running('a'), running('a'), DONE], 60 * MINUTE_MS - 5))).report.outcome).toBe(
       'success',
     )
   })
 
   it('a busy source is no excuse any more', async () => {
-    expect((await run(serverSaying([running('a'), failing(3, BUSY), DONE], 10 * MINUTE_MS - 50))).report.outcome).toBe(
+    expect((await run(serverSaying([running('a'), failing(3, BUSY), DONE], 10 * MINUTE_MS - 5))).report.outcome).toBe(
       'failed',
     )
   })

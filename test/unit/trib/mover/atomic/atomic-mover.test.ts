@@ -123,7 +123,7 @@ describe('slots that go as a whole', () => {
     const startedAt = performance.now()
     expect(await move()).toBe('moved')
     // One look at the migration, and then the wait for gossip.
-    expect(performance.now() - startedAt).toBe(50 + 10_000)
+    expect(performance.now() - startedAt).toBe(5 + 10_000)
   })
 })
 
@@ -140,7 +140,7 @@ describe('a server that does not move slots', () => {
     serveExports(source, cluster.servers)
     expect(await move(cluster.context({ signal: new AbortController().signal }))).toBe('moved')
     expect(begun()).toEqual(Array.from({ length: 4 }, () => '1 3 9 9'))
-    expect(performance.now() - startedAt).toBeGreaterThanOrEqual(600)
+    expect(performance.now() - startedAt).toBeGreaterThanOrEqual(15)
   })
 
   it('is left alone when that takes too long', async () => {
