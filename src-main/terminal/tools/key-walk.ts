@@ -5,8 +5,9 @@ import { mapConcurrently } from '../../shared/concurrency.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { scanNode } from '../../client/scan.ts'
 import { progressBar } from '../progress-line.ts'
+import { watchSlots } from './slot-watch.ts'
 import { pause, ToolFailure, type ToolRun, unlessError } from './tool.ts'
-import { toolNodes, type ToolNodes, warnIfSlotsMoved } from './tool-nodes.ts'
+import { NODES_AT_ONCE, toolNodes, type ToolNodes } from './tool-nodes.ts'
 import { scanningAllShards } from '../../client/service/endpoint-scan.ts'
 
 /** What one SCAN returned. */
@@ -15,8 +16,6 @@ export interface KeyPage {
   /** Sends commands about these keys to their node. The reply is nil for a key that is moving to another node. */
   ask(commands: readonly (readonly Bytes[])[]): Promise<RespValue[]>
 }
-
-const NODES_AT_ONCE = 32
 
 /** All keys of a server or of a cluster, one primary after the other. */
 export class KeyWalk {
@@ -50,6 +49,7 @@ export class KeyWalk {
     const { pattern, scanCount = usualCount, intervalMs } = run.options
     let pageCount = 0
     let seenCount = 0
+    const warnIfSlotsMoved = await watchSlots(run, this.nodes)
     for (const address of this.nodes.addresses) {
       const connection = await run.client.host.connectionTo(address)
       if (run.signal.aborted) return
@@ -63,7 +63,7 @@ export class KeyWalk {
         if (run.signal.aborted && page.cursor !== '0') return
       }
     }
-    await warnIfSlotsMoved(run, this.nodes)
+    await warnIfSlotsMoved()
   }
 }
 

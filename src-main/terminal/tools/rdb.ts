@@ -3,11 +3,12 @@ import { extname } from 'node:path'
 import { requestBytes } from '../../resp/request-bytes.ts'
 import { bytesFromText } from '../../shared/text.ts'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
+import { watchSlots } from './slot-watch.ts'
 import { isStream, SnapshotFiles } from './snapshot-files.ts'
 import { sizeText } from './stat.ts'
 import { replconf, SyncStream } from './sync-stream.ts'
 import { ToolFailure, type ToolRun } from './tool.ts'
-import { toolNodes, warnIfSlotsMoved } from './tool-nodes.ts'
+import { toolNodes } from './tool-nodes.ts'
 
 /**
  * --rdb and --functions-rdb. The file gets the shard of the named node, as with redis-cli. Other shards go beside it, one after the other so
@@ -18,6 +19,7 @@ export async function rdb(run: ToolRun): Promise<number> {
   const nodes = tool === 'rdb' ? await toolNodes(run) : { addresses: [run.client.current], layout: undefined }
   const paths = nodes.addresses.map((_, index) => shardFile(rdbFile, index))
   refuseUnfit(run, paths)
+  const warnIfSlotsMoved = await watchSlots(run, nodes)
   const files = new SnapshotFiles()
   try {
     for (const [index, address] of nodes.addresses.entries()) {
@@ -26,7 +28,7 @@ export async function rdb(run: ToolRun): Promise<number> {
       if (rdbFile === '-') for await (const chunk of chunks) run.print(chunk.toString('latin1'))
       else await files.write(paths[index]!, chunks)
     }
-    if (await warnIfSlotsMoved(run, nodes))
+    if (await warnIfSlotsMoved())
       throw new ToolFailure('The snapshots were not kept. Try again when the slots have stopped moving.')
     await files.finish()
   } finally {

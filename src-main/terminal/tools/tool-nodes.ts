@@ -9,6 +9,8 @@ import { ownersAtOneAddress, recogniseService } from '../../client/service/recog
 import { askSharding, shardingOf } from '../../client/service/sharding.ts'
 import type { Service } from '../../shared/service/service-data.ts'
 
+export const NODES_AT_ONCE = 32
+
 /** The nodes that a tool works on. */
 export interface ToolNodes {
   /** The primaries of a cluster, that of the named node's shard first. Otherwise the named node. */
@@ -67,11 +69,4 @@ export async function toolNodes({ client, options }: ToolRun): Promise<ToolNodes
 
 function unlisted(why: string): ToolFailure {
   return new ToolFailure(`Cannot list the nodes of the cluster: ${why}\n--this-node uses only the node that you named.`)
-}
-
-/** Primaries are read one after the other, so a key that moves meanwhile may be seen twice or never. @returns whether it warned */
-export async function warnIfSlotsMoved(run: ToolRun, before: ToolNodes): Promise<boolean> {
-  if (before.layout === undefined || (await toolNodes(run)).layout === before.layout) return false
-  run.problem('Warning: slots moved meanwhile, so keys may be missing or there twice.\n')
-  return true
 }
