@@ -38,6 +38,8 @@ export const moveMessages = defineMessages('move', {
   replicasBehind: (target: string) => `No replica of ${target} keeps up with it. If one took over, keys would be lost.`,
   expiryTooLate: (key: string, node: string, reason: string) =>
     `[ERR] Key ${key} at ${node} expires so late that MIGRATE would lose it, and that could not be changed: ${reason}`,
+  expiryUnknown: (key: string, node: string, reason: string) =>
+    `[ERR] ${node} does not tell when key ${key} expires, and MIGRATE would lose a key with the greatest expiry time: ${reason}`,
   expiryShortened: (node: string, key: string) =>
     `Keys at ${node}, such as ${key}, have the greatest expiry time, with which MIGRATE loses them. They now expire a year earlier, in 292 million years.`,
   slotChangeRefused: (node: string, slot: number, error: string | undefined) =>

@@ -16,7 +16,7 @@ const warned = new WeakSet<TribNode>()
 /**
  * Call it before MIGRATE. That sends the time which a key has left, and the target adds its own clock. For the greatest expiry time, which
  * some clients use for "never", the sum overflows: the target drops the key and says OK. So such keys get an earlier time first.
- * @throws TribRefusal, ConnectFailure
+ * @throws TribRefusal also if the node doesn't tell a key's expiry; ConnectFailure
  */
 export async function shortenFarExpiries(node: TribNode, keys: readonly Bytes[], onEvent: TribListener): Promise<void> {
   if (keys.length === 0 || !(await mayHaveExpiries(node))) return
@@ -24,6 +24,10 @@ export async function shortenFarExpiries(node: TribNode, keys: readonly Bytes[],
     node,
     keys.map((key) => ['PTTL', key]),
   )
+  // ASK means that the key has gone.
+  for (const [i, ttl] of ttls.entries())
+    if (ttl.type === 'error' && !ttl.message.startsWith('ASK '))
+      throw new TribRefusal('MOVE_FAILED', [moveMessages.expiryUnknown(keyText(keys[i]!), node.name, ttl.message)])
   // Half a year to spare, so that keys which were shortened before are left alone.
   const mostMs = BigInt(LATEST_END_MS) - BigInt(Date.now()) + 15_000_000_000n
   const far = keys.filter((_, i) => ttls[i]!.type === 'integer' && ttls[i]!.value > mostMs)
@@ -45,7 +49,7 @@ export async function shortenFarExpiries(node: TribNode, keys: readonly Bytes[],
 }
 
 /** Only a yes is remembered: a client may set the node's first expiry at any moment. */
-async function mayHaveExpiries(node: TribNode): Promise<boolean> {
+export async function mayHaveExpiries(node: TribNode): Promise<boolean> {
   if (withExpiries.has(node)) return true
   if ((await infoOf(node, 'keyspace')).get(`db${node.database}`)?.includes('expires=0,') === true) return false
   withExpiries.add(node)

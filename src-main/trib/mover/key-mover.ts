@@ -188,7 +188,14 @@ export class KeyMover {
   private async sendAll(batches: readonly (readonly Bytes[])[], replace: boolean): Promise<(Bytes | undefined)[]> {
     const guard = await FailoverGuard.of(this.ends.target, this.context)
     await guard.confirm()
-    await shortenFarExpiries(this.ends.source, batches.flat(), this.context.onEvent)
+    try {
+      await shortenFarExpiries(this.ends.source, batches.flat(), this.context.onEvent)
+    } catch (error) {
+      // MIGRATE would have got the same, and is tried again.
+      const down = error instanceof TribRefusal ? /CLUSTERDOWN.*/.exec(error.message)?.[0] : undefined
+      if (down === undefined) throw error
+      return batches.map(() => down)
+    }
     const replies = await this.ends.source.sendAll(
       batches.map((keys) => this.commandFor(keys, replace, guard.timeoutMs)),
       this.replyTimeoutMs,

@@ -4,6 +4,7 @@ import type { StepContext } from '../operation/operation-context.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { slotsOf } from '../../shared/slots.ts'
 import { moveMessages } from '../messages/move.ts'
+import { replicasToWrite } from '../preflight/takes-writes.ts'
 import { refuseThreadedWrites } from '../preflight/threaded-writes.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -11,8 +12,9 @@ import { reachable } from '../verify/holders.ts'
 import { AtomicMover } from './atomic/atomic-mover.ts'
 import { chooseWay } from './move-way.ts'
 import { MsetexCalls } from './msetex-calls.ts'
+import { countKeys } from './slot-commands.ts'
 import { SlotMover } from './slot-mover.ts'
-import { waitUntilReady } from './wait-until-ready.ts'
+import { waitUntilReady, waitUntilWritable } from './wait-until-ready.ts'
 
 /**
  * Moves slots with their keys: as a whole if both nodes can, else key by key. May be called again after a crash.
@@ -47,8 +49,15 @@ async function moveBetween(move: SlotMove, source: TribNode, target: TribNode, c
     await refuseThreadedWrites(source)
   } else if (context.settings.migration === 'atomic')
     throw new TribRefusal('MOVE_FAILED', [moveMessages.notAtomic(why)])
+  if (await isFirstToDelete(move, source, context)) await waitUntilWritable(source, context)
   const msetex = await MsetexCalls.at(source)
   await (await SlotMover.prepare(move, context)).run().finally(() => msetex.doubtUnrouted(context))
+}
+
+/** Whether a source that needs replicas to take writes is to give away keys. A resume must first bring open slots in order, so it doesn't wait. */
+async function isFirstToDelete({ slots }: SlotMove, source: TribNode, { touched }: StepContext): Promise<boolean> {
+  if (touched.length > 0 || (await replicasToWrite(source)) === undefined) return false
+  return (await countKeys(source, slots)).some((count) => count > 0)
 }
 
 async function otherPrimaries(source: TribNode, { nodes }: StepContext): Promise<TribNode[]> {

@@ -14,6 +14,7 @@ export async function sendToHolder(node: TribNode, commands: readonly Bytes[][])
     redirected.flatMap((i) => [['ASKING'], commands[i]!]),
     LONG_TIMEOUT_MS,
   )
-  for (const [at, i] of redirected.entries()) replies[i] = asked[2 * at + 1]!
+  for (const [at, i] of redirected.entries())
+    replies[i] = asked[2 * at]!.type === 'error' ? asked[2 * at]! : asked[2 * at + 1]!
   return replies
 }

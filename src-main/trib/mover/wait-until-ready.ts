@@ -27,7 +27,7 @@ export async function waitUntilReady(
 ): Promise<void> {
   const [source, target] = (await context.nodes.all([sourceId, targetId])) as [TribNode, TribNode]
   await waitUntilServing(target, context.signal)
-  await waitFor(context, () => lackOfReplicas(target), SYNC_MS, SYNC_POLL_MS)
+  await waitUntilWritable(target, context)
   const ownWord = async ({ nodeId }: ClusterNodeLine): Promise<ClusterNodeLine | undefined> => {
     return context.nodes.get(nodeId).then(
       async (node) => (await node.view()).myself,
@@ -37,9 +37,14 @@ export async function waitUntilReady(
   await waitFor(context, async () => rivalEpoch(await source.view(), await target.view(), ownWord), EPOCH_MS)
 }
 
-async function lackOfReplicas(target: TribNode): Promise<Message | undefined> {
-  const { neededCount = 0, goodCount = Infinity } = (await replicasToWrite(target)) ?? {}
-  return goodCount < neededCount ? moveMessages.needsReplicas(target.name, neededCount) : undefined
+/** @throws TribRefusal JOIN_TIMEOUT, CANCELLED; ConnectFailure */
+export async function waitUntilWritable(node: TribNode, context: StepContext): Promise<void> {
+  await waitFor(context, () => lackOfReplicas(node), SYNC_MS, SYNC_POLL_MS)
+}
+
+async function lackOfReplicas(node: TribNode): Promise<Message | undefined> {
+  const { neededCount = 0, goodCount = Infinity } = (await replicasToWrite(node)) ?? {}
+  return goodCount < neededCount ? moveMessages.needsReplicas(node.name, neededCount) : undefined
 }
 
 /**

@@ -4,6 +4,7 @@ import type { Bytes } from '../../shared/bytes.ts'
 import type { Message } from '../../shared/message.ts'
 import { inEachDatabase } from '../databases.ts'
 import { preflightMessages } from '../messages/preflight.ts'
+import { mayHaveExpiries } from '../mover/far-expiries.ts'
 import { migrateCommand } from '../mover/migrate-command.ts'
 import { countKeys, countSelected, keysInSlots, sendInPortions } from '../mover/slot-commands.ts'
 import { canCopySlots } from '../mover/slot-copier.ts'
@@ -65,6 +66,15 @@ export async function refuseWithoutRestore(
   if ((await countKeys(source, slots)).some((count) => count > 0)) throw lackOfRight('RESTORE-ASKING', target)
 }
 
+/** Keys go by MIGRATE only once their expiry is known. @throws TribRefusal TARGET_REFUSES, ConnectFailure */
+export async function refuseWithoutPttl(source: TribNode, slots: readonly number[]): Promise<void> {
+  const reply = await source.send(['PTTL', ''])
+  if (reply.type !== 'error' || !/^NOPERM .*'pttl'|unknown command/i.test(reply.message)) return
+  for (const database of await inEachDatabase(source))
+    if ((await mayHaveExpiries(database)) && (await countSelected(database, slots)).some((count) => count > 0))
+      throw lackOfRight('PTTL', source)
+}
+
 /**
  * A move would stop with its slots open, and so would its rollback. Without keys, MIGRATE connects to nobody.
  * @returns a warning where slots can also be copied, which often does without it
@@ -91,9 +101,9 @@ async function passesDryRun(node: TribNode, command: readonly Bytes[]): Promise<
   return user.type === 'bulk' && (await node.send(['ACL', 'DRYRUN', user.bytes, ...command])).type === 'simple'
 }
 
-function lackOfRight(command: string, target: TribNode): TribRefusal {
+function lackOfRight(command: string, node: TribNode): TribRefusal {
   return new TribRefusal('TARGET_REFUSES', [
-    preflightMessages.commandForbidden(command, target.name, asciiLower(command)),
+    preflightMessages.commandForbidden(command, node.name, asciiLower(command)),
   ])
 }
 

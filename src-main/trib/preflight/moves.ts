@@ -3,7 +3,13 @@ import { commonDialect } from '../mover/atomic/offered-dialect.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import { whyAskedForKeys } from '../mover/move-way.ts'
 import type { ComingMove, Finding } from './coming-move.ts'
-import { refuseForbiddenKeys, refuseWithoutMigrate, refuseWithoutRestore, refuseWithoutSelect } from './key-rights.ts'
+import {
+  refuseForbiddenKeys,
+  refuseWithoutMigrate,
+  refuseWithoutPttl,
+  refuseWithoutRestore,
+  refuseWithoutSelect,
+} from './key-rights.ts'
 import {
   checkFields,
   checkFunctions,
@@ -108,5 +114,6 @@ async function refuseWithoutRights({ source, target, slots }: ComingMove): Promi
   await refuseWithoutSelect(target)
   await refuseWithoutRestore(source, target, slots)
   await refuseForbiddenKeys(source, target, slots)
+  await refuseWithoutPttl(source, slots)
   return { warning: await refuseWithoutMigrate(source, target, slots) }
 }

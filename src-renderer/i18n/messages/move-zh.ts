@@ -29,6 +29,8 @@ export const moveZh: Translations['move'] = {
   mayBeReplaced: (node) => `${node} 曾经离线，可能即将被副本取代。`,
   replicasBehind: (target) => `${target} 的副本都没有跟上它，此时由副本接管会丢失键。`,
   expiryTooLate: (key, node, reason) => `${node} 上的键 ${key} 过期时间太晚，MIGRATE 会丢失它，且无法更改：${reason}`,
+  expiryUnknown: (key, node, reason) =>
+    `无法从 ${node} 读取键 ${key} 的过期时间，而 MIGRATE 会丢失使用最大过期时间的键：${reason}`,
   expiryShortened: (node, key) =>
     `${node} 上的一些键（如 ${key}）使用了最大的过期时间，MIGRATE 会因此丢失它们。现已提前一年，即 2.92 亿年后过期。`,
   slotChangeRefused: (node, slot, error) => `节点 ${node} 拒绝更改槽 ${slot}：${error}`,

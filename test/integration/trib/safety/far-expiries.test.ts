@@ -5,7 +5,7 @@ import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
 import { sizesOf, threePrimaries } from './filled-cluster.ts'
 import { fill, withServer } from './import-lab.ts'
-import { expectSuccess, fillSlots, startMove } from './move-lab.ts'
+import { expectSuccess, fillSlots, openSlots, startMove } from './move-lab.ts'
 
 const NAMES = Array.from({ length: 3000 }, (_, i) => `{b}${i}`)
 
@@ -46,6 +46,35 @@ describe.skipIf(isKindMissing('redis-7.4', 'the greatest expiry time'))('keys wi
     await Promise.all(NAMES.map((name) => source.call('pexpireat', name, '9223372036854775807')))
     expectSuccess(await ended)
     expect([await sizesOf(target), Number(await target.call('ttl', NAMES[0])) > 9.2e15]).toEqual([[8000], true])
+  })
+
+  it('stay where they are if the user may not run PTTL', async () => {
+    const { cluster, server, from } = await withServer()
+    const [source] = cluster.nodes
+    await fillForEver(server)
+    await server.call('acl', 'setuser', 'default', '-pttl')
+    expect(await cluster.trib(...from)).toMatchObject({ code: 1, stderr: expect.stringMatching(/NOPERM.*'pttl'/) })
+    await fillForEver(source)
+    await source.call('acl', 'setuser', 'default', '-pttl')
+    expect(await (await startMove(cluster, '3300')).ended).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('may not run PTTL'),
+    })
+    expect([await sizesOf(server, source), await openSlots(cluster.nodes)]).toEqual([[3000, 3000], []])
+  })
+
+  it.each(['-pttl', '-asking'])('are not sent back from an open slot by a user with %s', async (rule) => {
+    const { cluster, source, target } = await threePrimaries('redis-7.4')
+    await fill(
+      source,
+      [...NAMES, '{b}'].map((name) => `${name}:own`),
+      'value',
+    )
+    await target.call('cluster', 'setslot', 3300, 'importing', cluster.ids[0])
+    for (const name of NAMES) await target.callAsking('set', name, 'value', 'pxat', '9223372036854775807')
+    await target.call('acl', 'setuser', 'default', rule)
+    expect((await cluster.trib('fix', cluster.address(0), '--yes')).code).toBe(1)
+    expect(await sizesOf(source, target)).toEqual([3001, 3000])
   })
 
   it.each([[[]], [['--live', '--yes']]])('are imported (%j)', async (options) => {

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
+import { until } from '../../../tools/support/until.ts'
 import { sizesOf, threePrimaries } from './filled-cluster.ts'
-import { expectSuccess, fillSlots, slotRun, startMove } from './move-lab.ts'
+import { expectSuccess, fillSlots, openSlots, slotRun, startMove } from './move-lab.ts'
 
 it.skipIf(isKindMissing('redis-server', 'a source with little room')).each([
   { what: 'one large slot', slots: [3300], keyCount: 400 },
@@ -65,6 +66,23 @@ it.skipIf(isKindMissing('redis-server', 'a throttle')).each([[[]], [['--pipeline
       expect.toSatisfy((most) => most > 1 && most <= 200),
       [400],
     ])
+  },
+)
+
+it.skipIf(isKindMissing('redis-server', 'min-replicas-to-write'))(
+  'no slot is opened while its source refuses writes',
+  async () => {
+    const { cluster, source, target } = await threePrimaries('redis-server')
+    await fillSlots(source, [0], 100)
+    await source.call('config', 'set', 'min-replicas-to-write', 1)
+    const { child, ended } = await startMove(cluster, '0')
+    let said = ''
+    child.stdout.on('data', (text) => (said += text))
+    await until('it says why it waits', async () => said.includes('min-replicas-to-write'), 30_000)
+    expect(await openSlots(cluster.nodes)).toEqual([])
+    await source.call('config', 'set', 'min-replicas-to-write', 0)
+    expectSuccess(await ended)
+    expect(await sizesOf(source, target)).toEqual([0, 100])
   },
 )
 

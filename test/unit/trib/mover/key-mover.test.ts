@@ -53,6 +53,15 @@ describe('keys on their way', () => {
     expect(asked).toEqual(Array.from({ length: 3 }, () => ['INFO keyspace', 'MIGRATE']).flat())
   })
 
+  it('wait for a cluster that is down when their expiry is asked for', async () => {
+    const { cluster, move } = await start({ batchKeys: 2 })
+    cluster.source.when(/^INFO keyspace/, () => 'db0:keys=1,expires=1,')
+    cluster.source.when(/^PTTL/, () => failed('CLUSTERDOWN The cluster is down'))
+    await move(keysOf(1, 1))
+    const asked = cluster.source.heard.flatMap((command) => /^(PTTL|MIGRATE)/.exec(command)?.[0] ?? [])
+    expect(asked.slice(0, 3)).toEqual(['PTTL', 'PTTL', 'MIGRATE'])
+  })
+
   it('go as many at a time as was asked for, one alone first: its node stands still if the target is out of reach', async () => {
     const { cluster, move } = await start({ batchKeys: 3 })
     await move(keysOf(1, 5), keysOf(2, 2), [], keysOf(3, 1))

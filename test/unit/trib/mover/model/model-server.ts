@@ -149,6 +149,7 @@ export class ModelServer {
       this.gate([key], session) ?? { line: this.keys(session.database).has(key) ? '+string' : '+none' },
     MEMORY: ([, key = ''], session) =>
       this.gate([key], session) ?? this.sizes.get(key) ?? this.keys(session.database).get(key)?.length ?? null,
+    PTTL: ([key = ''], session) => this.gate([key], session) ?? (this.keys(session.database).has(key) ? -1 : -2),
     DUMP: ([key = ''], session) => {
       const text = this.keys(session.database).get(key)
       return this.gate([key], session) ?? (text === undefined ? null : payloadOf(text))
