@@ -5,7 +5,7 @@ import { mapConcurrently } from '../../shared/concurrency.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { scanNode } from '../../client/scan.ts'
 import { progressBar } from '../progress-line.ts'
-import { watchSlots } from './slot-watch.ts'
+import { SlotWatch } from './slot-watch.ts'
 import { pause, ToolFailure, type ToolRun, unlessError } from './tool.ts'
 import { NODES_AT_ONCE, toolNodes, type ToolNodes } from './tool-nodes.ts'
 import { scanningAllShards } from '../../client/service/endpoint-scan.ts'
@@ -49,7 +49,7 @@ export class KeyWalk {
     const { pattern, scanCount = usualCount, intervalMs } = run.options
     let pageCount = 0
     let seenCount = 0
-    const warnIfSlotsMoved = await watchSlots(run, this.nodes)
+    const watch = await SlotWatch.begin(run, this.nodes)
     for (const address of this.nodes.addresses) {
       const connection = await run.client.host.connectionTo(address)
       if (run.signal.aborted) return
@@ -63,7 +63,7 @@ export class KeyWalk {
         if (run.signal.aborted && page.cursor !== '0') return
       }
     }
-    await warnIfSlotsMoved()
+    await watch.warnIfMoved()
   }
 }
 

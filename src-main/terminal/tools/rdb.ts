@@ -3,7 +3,7 @@ import { extname } from 'node:path'
 import { requestBytes } from '../../resp/request-bytes.ts'
 import { bytesFromText } from '../../shared/text.ts'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
-import { watchSlots } from './slot-watch.ts'
+import { SlotWatch } from './slot-watch.ts'
 import { isStream, SnapshotFiles } from './snapshot-files.ts'
 import { sizeText } from './stat.ts'
 import { replconf, SyncStream } from './sync-stream.ts'
@@ -18,8 +18,8 @@ export async function rdb(run: ToolRun): Promise<number> {
   const { tool, rdbFile } = run.options
   const nodes = tool === 'rdb' ? await toolNodes(run) : { addresses: [run.client.current], layout: undefined }
   const paths = nodes.addresses.map((_, index) => shardFile(rdbFile, index))
-  refuseUnfit(run, paths)
-  const warnIfSlotsMoved = await watchSlots(run, nodes)
+  const watch = await SlotWatch.begin(run, nodes)
+  refuseUnfit(run, paths, watch.warnings.length === 0)
   const files = new SnapshotFiles()
   try {
     for (const [index, address] of nodes.addresses.entries()) {
@@ -28,7 +28,7 @@ export async function rdb(run: ToolRun): Promise<number> {
       if (rdbFile === '-') for await (const chunk of chunks) run.print(chunk.toString('latin1'))
       else await files.write(paths[index]!, chunks)
     }
-    if (await warnIfSlotsMoved())
+    if (await watch.warnIfMoved())
       throw new ToolFailure('The snapshots were not kept. Try again when the slots have stopped moving.')
     await files.finish()
   } finally {
@@ -45,12 +45,13 @@ function shardFile(path: string, index: number): string {
   return index === 0 ? path : `${path.slice(0, path.length - ending.length)}-shard${index + 1}${ending}`
 }
 
-function refuseUnfit(run: ToolRun, paths: readonly string[]): void {
+/** @param isWhole false if the snapshots may be worse than earlier ones, which then must stay */
+function refuseUnfit(run: ToolRun, paths: readonly string[], isWhole: boolean): void {
   if (paths.length > 1 && isStream(paths[0]!))
     throw new ToolFailure(
       `This cluster has ${paths.length} primaries, and each needs a file. Name a file, or add --this-node.`,
     )
-  const taken = run.mayOverwriteFiles ? undefined : paths.find((path) => existsSync(path))
+  const taken = paths.find((path) => existsSync(path) && !(run.mayOverwriteFiles && (isWhole || isStream(path))))
   if (taken !== undefined) throw new ToolFailure(bytesFromText(`'${taken}' is there already. Choose another name.`))
 }
 

@@ -4,6 +4,7 @@ import { parseClusterNodes } from '../../client/replies/nodes.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import type { NodeAddress } from '../../shared/address.ts'
 import { mapConcurrently } from '../../shared/concurrency.ts'
+import { rangesText } from '../../shared/slots.ts'
 import type { ToolRun } from './tool.ts'
 import { NODES_AT_ONCE, toolNodes, type ToolNodes } from './tool-nodes.ts'
 
@@ -16,24 +17,55 @@ interface OwnSlots {
 }
 
 /**
- * Primaries are read one after the other, so a key that moves meanwhile may be seen twice or never. Call this before the first is read.
- * @returns what to call after the last, which says whether it has warned
- * @throws ConnectFailure
+ * Primaries are read one after the other, so a key that moves meanwhile may be seen twice or never. Call `begin` before the first is
+ * read, and `warnIfMoved` after the last.
  */
-export async function watchSlots(run: ToolRun, nodes: ToolNodes): Promise<() => Promise<boolean>> {
-  if (nodes.layout === undefined) return () => Promise.resolve(false)
-  const look = (): Promise<(OwnSlots | undefined)[]> =>
-    mapConcurrently(nodes.addresses, NODES_AT_ONCE, (address) => ownSlots(run, address))
-  const before = await look()
-  return async () => {
+export class SlotWatch {
+  private readonly run: ToolRun
+  private readonly nodes: ToolNodes
+  private readonly before: readonly (OwnSlots | undefined)[]
+
+  private constructor(run: ToolRun, nodes: ToolNodes, before: readonly (OwnSlots | undefined)[]) {
+    this.run = run
+    this.nodes = nodes
+    this.before = before
+  }
+
+  /** Warns if the primaries' keys may not be those that clients see. @throws ConnectFailure */
+  static async begin(run: ToolRun, nodes: ToolNodes): Promise<SlotWatch> {
+    const watch = new SlotWatch(run, nodes, nodes.layout === undefined ? [] : await ownSlotsOfAll(run, nodes))
+    for (const warning of watch.warnings) run.problem(`Warning: ${warning}\n`)
+    return watch
+  }
+
+  get warnings(): string[] {
+    const { unserved = [] } = this.nodes
+    return [
+      ...(unserved.length === 0
+        ? []
+        : [`the named node knows no owner of slots ${rangesText(unserved)}, so their keys may be missing.`]),
+      ...(this.before.some((own) => own?.migrateCount !== undefined)
+        ? ['slots are open, so there may be copies of keys that were changed or deleted. Finish their move first.']
+        : []),
+    ]
+  }
+
+  /** @returns whether it warned @throws ToolFailure, ConnectFailure */
+  async warnIfMoved(): Promise<boolean> {
+    const { run, nodes, before } = this
+    if (nodes.layout === undefined) return false
     const isSame = (await toolNodes(run)).layout === nodes.layout
-    if (isSame && !(await look()).some((after, index) => hasChanged(before[index], after))) return false
+    if (isSame && !(await ownSlotsOfAll(run, nodes)).some((after, i) => hasChanged(before[i], after))) return false
     run.problem('Warning: slots moved meanwhile, so keys may be missing or there twice.\n')
     return true
   }
 }
 
-/** A slot that an interrupted move has left open is no reason to warn. */
+function ownSlotsOfAll(run: ToolRun, { addresses }: ToolNodes): Promise<(OwnSlots | undefined)[]> {
+  return mapConcurrently(addresses, NODES_AT_ONCE, (address) => ownSlots(run, address))
+}
+
+/** No key moves in a slot that an interrupted move has left open. */
 function hasChanged(before: OwnSlots | undefined, after: OwnSlots | undefined): boolean {
   if (before === undefined || after === undefined) return (before ?? after)?.migrateCount !== undefined
   return before.text !== after.text || before.migrateCount !== after.migrateCount || after.migrateCount === 'unknown'

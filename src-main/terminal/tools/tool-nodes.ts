@@ -7,6 +7,7 @@ import { preferredEndpointType, withPreferredEndpoints } from '../../client/repl
 import { ToolFailure, type ToolRun } from './tool.ts'
 import { ownersAtOneAddress, recogniseService } from '../../client/service/recognise.ts'
 import { askSharding, shardingOf } from '../../client/service/sharding.ts'
+import { type SlotRange, uncoveredRanges } from '../../shared/slots.ts'
 import type { Service } from '../../shared/service/service-data.ts'
 
 export const NODES_AT_ONCE = 32
@@ -17,6 +18,8 @@ export interface ToolNodes {
   readonly addresses: readonly NodeAddress[]
   /** Changes when slots change hands; undefined if this is one node by itself. */
   readonly layout: string | undefined
+  /** The slots that the named node knows no owner of. */
+  readonly unserved?: readonly SlotRange[]
   readonly service?: Service | undefined
 }
 
@@ -63,6 +66,7 @@ export async function toolNodes({ client, options }: ToolRun): Promise<ToolNodes
   return {
     // A service's name leads to another node with each connection.
     addresses: primaries.map((line) => (line === myself && service?.layout !== 'nodes' ? seed : line.address)),
+    unserved: uncoveredRanges(primaries.flatMap(({ slotRanges }) => slotRanges)),
     layout: primaries.map(({ slotRanges }) => slotRanges.join()).join(' '),
   }
 }

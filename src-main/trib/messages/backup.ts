@@ -82,6 +82,7 @@ export const backupMessages = defineMessages('backup', {
   snapshotsDiffer: (fileName: string, otherName: string, hasSameValue: boolean, key: string) => [
     `[ERR] ${fileName} and ${otherName} have different ${hasSameValue ? 'expiries' : 'values'} of ${key}. Nothing was restored.`,
     '      Keep one snapshot of each server in the folder, or restore them from two folders, the newer one first.',
+    '      If they were taken while a slot was open, the file of the node that was giving it away goes first.',
   ],
   keyTooLarge: (key: string, megabytes: number, maxMegabytes: number) => [
     `[ERR] Key ${key} takes ${megabytes} MB, and trib saves keys of up to ${maxMegabytes} MB.`,

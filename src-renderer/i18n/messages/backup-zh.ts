@@ -50,7 +50,7 @@ export const backupZh: Translations['backup'] = {
   namelessLibrary: '其中有一个没有名称的函数库',
   fileUnreadable: (file, reason) => `无法读取 ${file}：${reason}`,
   snapshotsDiffer: (fileName, otherName, hasSameValue, key) =>
-    `${fileName} 和 ${otherName} 中 ${key} 的${hasSameValue ? '过期时间' : '值'}不同。未恢复任何内容。请在文件夹中只保留每台服务器的一个快照，或分两个文件夹恢复，先恢复较新的。`,
+    `${fileName} 和 ${otherName} 中 ${key} 的${hasSameValue ? '过期时间' : '值'}不同。未恢复任何内容。请在文件夹中只保留每台服务器的一个快照，或分两个文件夹恢复，先恢复较新的。如果快照是在槽未关闭时生成的，请先恢复迁出该槽的节点的文件。`,
   keyTooLarge: (key, megabytes, maxMegabytes) =>
     `键 ${key} 占用 ${megabytes} MB，而 trib 只保存不超过 ${maxMegabytes} MB 的键。节点的 RDB 文件（BGSAVE）中有它。`,
   librariesReplaced: (names) => `集群中这些函数库的代码不同，它们会先被保存，然后被替换：${names}`,

@@ -29,7 +29,23 @@ describeOn(['redis-6.2', 'redis-8.8', 'valkey-9'], 'a slot that stays open on %s
     child.kill('SIGKILL')
     await ended
     const { stdout, stderr } = await cli('--scan')
-    expect([new Set(stdout.trim().split('\n')).size, stderr]).toEqual([5000, ''])
+    expect([new Set(stdout.trim().split('\n')).size, stderr]).toEqual([
+      5000,
+      expect.stringMatching(/^Warning: slots are open.*\n$/),
+    ])
     expect([(await cli('--rdb', file)).code, existsSync(file)]).toEqual([0, true])
+    expect(await cli('--rdb', file)).toMatchObject({ code: 1, stderr: expect.stringContaining('is there already') })
+  })
+})
+
+describeOn(['redis-server'], 'a node that has forgotten a primary, on %s', (kind) => {
+  it('makes --scan warn, and --rdb keep the earlier files', async () => {
+    const { cluster, source } = await threePrimaries(kind, 0, ['--repl-diskless-sync-delay', '0'])
+    const cli = (...words: string[]) => slotscope(['cli', '-p', String(source.port), ...words])
+    const save = () => cli('--rdb', join(cluster.journalFolder, 'dump.rdb'))
+    expect([(await save()).code, (await save()).code]).toEqual([0, 0])
+    await source.call('cluster', 'forget', cluster.ids[1])
+    expect((await cli('--scan')).stderr).toContain('knows no owner of slots 5461-10922')
+    expect(await save()).toMatchObject({ code: 1, stderr: expect.stringContaining('is there already') })
   })
 })

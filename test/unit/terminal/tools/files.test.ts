@@ -82,7 +82,9 @@ describe('--rdb', () => {
       ),
       await tool(
         twoPrimaries((command, port) =>
-          command[1] === 'NODES' ? nodeLine(1, 'myself,master', `0-${lastSlot++}`) : snapshots(command, port),
+          command[1] === 'NODES'
+            ? nodeLine(1, 'myself,master', `0-${lastSlot++} ${lastSlot}-16383`)
+            : snapshots(command, port),
         ),
         line,
       ),

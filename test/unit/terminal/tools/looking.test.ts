@@ -101,7 +101,7 @@ describe('--scan', () => {
   it('warns when slots moved meanwhile', async () => {
     let lastSlot = 5
     const nodes = twoPrimaries((command, port) =>
-      command[1] === 'NODES' ? nodeLine(1, 'myself,master', `0-${lastSlot++}`) : keys(command, port),
+      command[1] === 'NODES' ? nodeLine(1, 'myself,master', `0-${lastSlot++} ${lastSlot}-16383`) : keys(command, port),
     )
     expect((await tool(nodes, '--scan')).problems).toBe(
       'Warning: slots moved meanwhile, so keys may be missing or there twice.\n',
