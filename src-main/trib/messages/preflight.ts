@@ -76,6 +76,8 @@ export const preflightMessages = defineMessages('preflight', {
     `Clients send ${command} to ${source}, which an atomic migration may drop.`,
   pendingEntries: (key: string) =>
     `Stream ${key} has pending entries, and an atomic migration drops those whose message was deleted.`,
+  streamsUnknown: (source: string) =>
+    `This user may not look for streams with pending entries at ${source} (SCAN, XINFO), and an atomic migration drops those whose message was deleted.`,
   aofMayLackKeys: (node: string, preamble: string | undefined) =>
     `${node} may leave arriving keys out of its AOF (${preamble === undefined ? 'this user may not read aof-use-rdb-preamble' : 'aof-use-rdb-preamble no'}).`,
   clocksUnknown: (source: string, target: string) =>

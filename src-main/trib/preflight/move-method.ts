@@ -13,10 +13,9 @@ import { settingOf } from '../node-settings.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import { preflightMessages } from '../messages/preflight.ts'
 import { durationText } from '../transcript/lines.ts'
-import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { ComingMove, Finding } from './coming-move.ts'
-import { streamWithPendingEntries } from './stream-entries.ts'
+import { pendingEntriesObstacle } from './stream-entries.ts'
 import { refuseWithoutDisk, replicasToWrite } from './takes-writes.ts'
 import { refuseThreadedWrites, threadedWritesObstacle } from './threaded-writes.ts'
 
@@ -79,9 +78,8 @@ export async function checkPendingEntries(
   moves: readonly ComingMove[],
   { migration }: MoveSettings,
 ): Promise<Finding> {
-  const key = await streamWithPendingEntries(source, new Set(moves.flatMap(({ slots }) => slots)))
-  if (key === undefined) return {}
-  const fact = preflightMessages.pendingEntries(keyText(key))
+  const fact = await pendingEntriesObstacle(source, new Set(moves.flatMap(({ slots }) => slots)))
+  if (fact === undefined) return {}
   return migration === 'atomic' ? { warning: fact } : { obstacle: fact }
 }
 

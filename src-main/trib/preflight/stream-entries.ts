@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
+import type { Message } from '../../shared/message.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { fieldMap } from '../../client/commands/key-spec.ts'
 import { scanNode } from '../../client/scan.ts'
@@ -65,31 +66,39 @@ async function isLacking(held: RespValue, primary: TribNode, key: Bytes): Promis
 /** No counter shows a command's options, so the streams are asked. */
 async function idempotentStreams(node: TribNode): Promise<Bytes[]> {
   if (((await serverFacts(node)).redisVersion ?? 0) < IDMP_SINCE || (await countCalls(node, 'xadd')) === 0) return []
-  const keys = await someStreams(node)
+  const keys = (await someStreams(node)) ?? []
   const infos = keys.length === 0 ? [] : await node.sendAll(keys.map((key) => ['XINFO', 'STREAM', key]))
   return keys.filter((_, i) => numberIn(infos[i]!, 'iids-added') > 0)
 }
 
-/** A stream of these slots whose consumers have not acknowledged all entries, if one is found. @throws ConnectFailure */
-export async function streamWithPendingEntries(node: TribNode, slots: ReadonlySet<number>): Promise<Bytes | undefined> {
-  const keys = (await someStreams(node)).filter((key) => slots.has(keySlot(key)))
+/**
+ * @returns which stream of these slots has entries that its consumers have not acknowledged, or that the node doesn't say
+ * @throws ConnectFailure
+ */
+export async function pendingEntriesObstacle(node: TribNode, slots: ReadonlySet<number>): Promise<Message | undefined> {
+  const keys = (await someStreams(node))?.filter((key) => slots.has(keySlot(key)))
+  if (keys === undefined) return preflightMessages.streamsUnknown(node.name)
   const replies = keys.length === 0 ? [] : await node.sendAll(keys.map((key) => ['XINFO', 'GROUPS', key]))
-  return keys.find((_, i) => replyItems(replies[i]!)?.some((group) => numberIn(group, 'pending') > 0))
+  const key = keys.find((_, i) => replyItems(replies[i]!)?.some((group) => numberIn(group, 'pending') > 0))
+  if (key !== undefined) return preflightMessages.pendingEntries(keyText(key))
+  const isRefused = replies.some((reply) => reply.type === 'error' && !/no such key|^WRONGTYPE/.test(reply.message))
+  return isRefused ? preflightMessages.streamsUnknown(node.name) : undefined
 }
 
-/** A bounded search, which finds none if this user may not scan. */
-async function someStreams(node: TribNode): Promise<Bytes[]> {
+/** A bounded search. Undefined if the node refuses it. */
+async function someStreams(node: TribNode): Promise<Bytes[] | undefined> {
   const keys: Bytes[] = []
+  const refusals: RespValue[] = []
   let scanCount = 0
   for await (const page of scanNode(
     (args) => node.send(args),
     { count: SCAN_KEYS, type: 'stream' },
-    () => undefined,
+    (refusal) => void refusals.push(refusal),
   )) {
     keys.push(...page.keys)
     if (++scanCount >= MAX_SCANS || keys.length >= MAX_STREAMS) break
   }
-  return keys
+  return refusals.length > 0 ? undefined : keys
 }
 
 function numberIn(info: RespValue, name: string): number {

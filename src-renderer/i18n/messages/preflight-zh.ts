@@ -49,6 +49,8 @@ export const preflightZh: Translations['preflight'] = {
     `客户端曾向 ${source} 发送 MSETEX，而它不会重定向该命令。用它写入迁移中的槽的数据可能会丢失。`,
   commandDropped: (command, source) => `客户端正在向 ${source} 发送 ${command}，而原子迁移可能会丢弃它的写入。`,
   pendingEntries: (key) => `流 ${key} 有待确认的条目，原子迁移会丢弃其中消息已被删除的条目。`,
+  streamsUnknown: (source) =>
+    `此用户无权在 ${source} 上查找有待确认条目的流（SCAN、XINFO），而原子迁移会丢弃其中消息已被删除的条目。`,
   aofMayLackKeys: (node, preamble) =>
     `${node} 的 AOF 可能会漏掉迁入的键（${preamble === undefined ? '此用户无权读取 aof-use-rdb-preamble' : 'aof-use-rdb-preamble no'}）。`,
   clocksUnknown: (source, target) => `此用户无权比较 ${source} 和 ${target} 的时钟（TIME）。`,

@@ -90,12 +90,20 @@ describe.skipIf(isKindMissing('redis-7.4', 'effects that no count shows'))('what
   })
 })
 
-itOn(['redis-8.8', 'valkey-9'], 'a move keeps pending entries whose message was deleted: %s', async (kind) => {
-  const { cluster, source, target } = await threePrimaries(kind)
-  for (const id of ['1-0', '2-0']) await source.call('xadd', '{b}', id, 'field', 'value')
-  await source.call('xgroup', 'create', '{b}', 'group', 0)
-  await source.call('xreadgroup', 'group', 'group', 'consumer', 'streams', '{b}', '>')
-  await source.call('xdel', '{b}', '1-0')
-  expectSuccess(await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes'))
-  expect(await target.call('xpending', '{b}', 'group')).toEqual([2, '1-0', '2-0', [['consumer', '2']]])
-})
+for (const rule of ['+@all', '-scan', '-xinfo'])
+  itOn(
+    ['redis-8.8', 'valkey-9'],
+    `a move by a user with ${rule} keeps pending entries whose message was deleted: %s`,
+    async (kind) => {
+      const { cluster, source, target } = await threePrimaries(kind)
+      for (const id of ['1-0', '2-0']) await source.call('xadd', '{b}', id, 'field', 'value')
+      await source.call('xgroup', 'create', '{b}', 'group', 0)
+      await source.call('xreadgroup', 'group', 'group', 'consumer', 'streams', '{b}', '>')
+      await source.call('xdel', '{b}', '1-0')
+      await source.call('acl', 'setuser', 'default', rule)
+      expectSuccess(
+        await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes'),
+      )
+      expect(await target.call('xpending', '{b}', 'group')).toEqual([2, '1-0', '2-0', [['consumer', '2']]])
+    },
+  )
