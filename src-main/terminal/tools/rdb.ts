@@ -1,5 +1,7 @@
 import { existsSync } from 'node:fs'
 import { extname } from 'node:path'
+import type { NodeConnection } from '../../client/node-connection.ts'
+import { infoFields } from '../../client/replies/info.ts'
 import { requestBytes } from '../../resp/request-bytes.ts'
 import { bytesFromText } from '../../shared/text.ts'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
@@ -57,7 +59,9 @@ function refuseUnfit(run: ToolRun, paths: readonly string[], isWhole: boolean): 
 
 async function* snapshotOf(run: ToolRun, address: NodeAddress, path: string): AsyncGenerator<Buffer> {
   const connection = await run.client.host.connectionTo(address)
+  const version = await versionToName(connection)
   await replconf(run, connection, 'capa', 'eof')
+  if (version !== undefined) await replconf(run, connection, 'version', version)
   await replconf(run, connection, 'rdb-only', '1')
   if (run.options.tool === 'functions-rdb' && !(await replconf(run, connection, 'rdb-filter-only', 'functions')))
     throw new ToolFailure('Failed requesting functions only RDB from server, aborting')
@@ -77,4 +81,11 @@ async function* snapshotOf(run: ToolRun, address: NodeAddress, path: string): As
   }
   connection.close()
   run.problem(`Transfer finished with success${sizeBytes === undefined ? ` after ${readBytes} bytes` : '.'}\n`)
+}
+
+/** For a client that names no version, Valkey 9.1 writes RDB 11. More servers can load that, but it fails at a hash field with an expiry. */
+async function versionToName(connection: NodeConnection): Promise<string | undefined> {
+  const info = infoFields(await connection.send(['INFO']))
+  const hasExpiringFields = info.values().some((value) => /keys_with_volatile_items=[1-9]/.test(value))
+  return hasExpiringFields ? info.get('valkey_version') : undefined
 }
