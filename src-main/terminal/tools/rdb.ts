@@ -59,7 +59,7 @@ function refuseUnfit(run: ToolRun, paths: readonly string[], isWhole: boolean): 
 
 async function* snapshotOf(run: ToolRun, address: NodeAddress, path: string): AsyncGenerator<Buffer> {
   const connection = await run.client.host.connectionTo(address)
-  const version = await versionToName(connection)
+  const version = run.options.tool === 'rdb' ? await versionToName(connection) : undefined
   await replconf(run, connection, 'capa', 'eof')
   if (version !== undefined) await replconf(run, connection, 'version', version)
   await replconf(run, connection, 'rdb-only', '1')
