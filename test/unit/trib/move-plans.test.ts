@@ -81,6 +81,7 @@ describe('how slots will go', () => {
     for (const node of cluster.nodes) {
       for (const name of ['cluster|migrateslots', ...SNAPSHOT_COMMANDS]) node.commands.add(name)
       node.next(/^TIME/, ['1000', '0'], Infinity)
+      node.next(/^SCAN/, ['0', []], Infinity)
       node.config.set('aof-use-rdb-preamble', 'yes')
     }
     const { lines, plan } = await plannedBy(cluster, `${RESHARD} --move-big-keys`)
