@@ -30,6 +30,11 @@ export function isSentinelInfo(info: ReadonlyMap<string, string>): boolean {
   return (info.get('redis_mode') ?? info.get('server_mode')) === 'sentinel'
 }
 
+/** Whether a hash has a field with an expiry. @param database the value of one database's field in INFO */
+export function hasExpiringFieldsIn(database = ''): boolean {
+  return /\b(subexpiry|keys_with_volatile_items)=[1-9]/.test(database)
+}
+
 /** No fields for an error reply. */
 export function infoFields(reply: RespValue | undefined): Map<string, string> {
   return parseInfoFields(replyBytes(reply) ?? '')

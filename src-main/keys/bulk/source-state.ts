@@ -1,6 +1,6 @@
 import { asciiLower } from '../../shared/ascii.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
-import { parseInfoFields } from '../../client/replies/info.ts'
+import { hasExpiringFieldsIn, parseInfoFields } from '../../client/replies/info.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import type { ReplicationFacts } from '../../topology/replication/replication-data.ts'
@@ -79,7 +79,7 @@ export async function stateAt(cluster: ClusterConnections, node: NodeLabel): Pro
     expiredCount: wholeIn(info.get('expired_keys')),
     freedCount:
       freedCount === undefined ? undefined : freedCount + (wholeIn(info.get('lazyfree_pending_objects')) ?? 0),
-    hasExpiringFields: /\b(subexpiry|keys_with_volatile_items)=[1-9]/.test(info.get(`db${cluster.keyspace.db}`) ?? ''),
+    hasExpiringFields: hasExpiringFieldsIn(info.get(`db${cluster.keyspace.db}`)),
     callCounts: sections.at(-1)!.type === 'error' ? undefined : new Map(calls),
   }
 }

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { extname } from 'node:path'
 import type { NodeConnection } from '../../client/node-connection.ts'
-import { infoFields } from '../../client/replies/info.ts'
+import { hasExpiringFieldsIn, infoFields } from '../../client/replies/info.ts'
 import { requestBytes } from '../../resp/request-bytes.ts'
 import { bytesFromText } from '../../shared/text.ts'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
@@ -86,6 +86,5 @@ async function* snapshotOf(run: ToolRun, address: NodeAddress, path: string): As
 /** For a client that names no version, Valkey 9.1 writes RDB 11. More servers can load that, but it fails at a hash field with an expiry. */
 async function versionToName(connection: NodeConnection): Promise<string | undefined> {
   const info = infoFields(await connection.send(['INFO']))
-  const hasExpiringFields = info.values().some((value) => /keys_with_volatile_items=[1-9]/.test(value))
-  return hasExpiringFields ? info.get('valkey_version') : undefined
+  return info.values().some(hasExpiringFieldsIn) ? info.get('valkey_version') : undefined
 }

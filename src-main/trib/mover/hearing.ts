@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { serverFacts } from '../../client/server-facts.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import type { TribNode } from '../trib-node.ts'
 import { setSlots } from './slot-commands.ts'
 
@@ -23,7 +24,8 @@ export async function hasHeard(
   const endsAt = performance.now() + timeoutMs
   for (let pollMs = FIRST_POLL_MS; performance.now() < endsAt; pollMs = Math.min(pollMs * 2, LAST_POLL_MS)) {
     const owner = (await node.view()).lines.find(({ nodeId }) => nodeId === ownerId)
-    if (slots.every((slot) => owner?.slotRanges.some(([first, last]) => first <= slot && slot <= last))) return true
+    const known = new Set(slotsOf(owner?.slotRanges ?? []))
+    if (slots.every((slot) => known.has(slot))) return true
     await delay(Math.min(pollMs, Math.max(endsAt - performance.now(), 0)))
   }
   return false

@@ -192,7 +192,7 @@ export class KeyMover {
       await shortenFarExpiries(this.ends.source, batches.flat(), this.context.onEvent)
     } catch (error) {
       // MIGRATE would have got the same, and is tried again.
-      const down = error instanceof TribRefusal ? /CLUSTERDOWN.*/.exec(error.message)?.[0] : undefined
+      const down = error instanceof TribRefusal ? /: (CLUSTERDOWN [^:]*)$/.exec(error.message)?.[1] : undefined
       if (down === undefined) throw error
       return batches.map(() => down)
     }

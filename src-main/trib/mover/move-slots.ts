@@ -49,13 +49,13 @@ async function moveBetween(move: SlotMove, source: TribNode, target: TribNode, c
     await refuseThreadedWrites(source)
   } else if (context.settings.migration === 'atomic')
     throw new TribRefusal('MOVE_FAILED', [moveMessages.notAtomic(why)])
-  if (await isFirstToDelete(move, source, context)) await waitUntilWritable(source, context)
+  if (await needsReplicasToBegin(move, source, context)) await waitUntilWritable(source, context)
   const msetex = await MsetexCalls.at(source)
   await (await SlotMover.prepare(move, context)).run().finally(() => msetex.doubtUnrouted(context))
 }
 
 /** Whether a source that needs replicas to take writes is to give away keys. A resume must first bring open slots in order, so it doesn't wait. */
-async function isFirstToDelete({ slots }: SlotMove, source: TribNode, { touched }: StepContext): Promise<boolean> {
+async function needsReplicasToBegin({ slots }: SlotMove, source: TribNode, { touched }: StepContext): Promise<boolean> {
   if (touched.length > 0 || (await replicasToWrite(source)) === undefined) return false
   return (await countKeys(source, slots)).some((count) => count > 0)
 }

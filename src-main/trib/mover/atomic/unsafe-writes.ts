@@ -1,4 +1,4 @@
-import { callsIn } from '../../../client/replies/info.ts'
+import { callsIn, hasExpiringFieldsIn } from '../../../client/replies/info.ts'
 import { serverFacts } from '../../../client/server-facts.ts'
 import { setTimeout as delay } from 'node:timers/promises'
 import { asciiUpper } from '../../../shared/ascii.ts'
@@ -8,7 +8,6 @@ import { commandStatsOf, successfulCallsIn } from '../../command-calls.ts'
 import { infoOf } from '../../import/live/info-of.ts'
 import { moveMessages } from '../../messages/move.ts'
 import type { TribNode } from '../../trib-node.ts'
-import { VOLATILE_HASHES } from '../../verify/activity.ts'
 import { unlessGone } from '../../verify/holders.ts'
 import { DROPPED_COMMANDS, HASH_COMMANDS, PROVEN_COMMANDS, SCRIPT_COMMANDS } from './proven-commands.ts'
 
@@ -75,9 +74,7 @@ export class UnsafeWrites {
 
   private async counts(): Promise<Map<string, number>> {
     const [stats, keyspace] = await Promise.all([commandStatsOf(this.source), infoOf(this.source, 'keyspace')])
-    this.hasExpiringFields ||= [...keyspace.values()].some(
-      (database) => Number(VOLATILE_HASHES.exec(database)?.[1]) > 0,
-    )
+    this.hasExpiringFields ||= keyspace.values().some(hasExpiringFieldsIn)
     const fields = [...(stats ?? [])].filter(([field]) => field.startsWith('cmdstat_'))
     const counts = fields
       .map(([field, value]) => [field.slice('cmdstat_'.length), value] as const)

@@ -140,7 +140,15 @@ describe('a server that does not move slots', () => {
     serveExports(source, cluster.servers)
     expect(await move(cluster.context({ signal: new AbortController().signal }))).toBe('moved')
     expect(begun()).toEqual(Array.from({ length: 4 }, () => '1 3 9 9'))
-    expect(performance.now() - startedAt).toBeGreaterThanOrEqual(15)
+    expect(performance.now() - startedAt).toBe(3 * 5 + 5)
+  })
+
+  it('is asked five times a second once that has gone on for a while', async () => {
+    const askedAtMs: number[] = []
+    source.when(MIGRATE, () => (askedAtMs.push(performance.now()), failed(BUSY)), 100)
+    serveExports(source, cluster.servers)
+    expect(await move()).toBe('moved')
+    expect(askedAtMs[99] - askedAtMs[96]).toBe(600)
   })
 
   it('is left alone when that takes too long', async () => {
