@@ -24,6 +24,11 @@ export async function countCalls(node: TribNode, command: string): Promise<numbe
   return stats && successfulCallsIn(stats.get(`cmdstat_${command}`))
 }
 
+/** @throws ConnectFailure */
+export async function describesCommands(node: TribNode): Promise<boolean> {
+  return (await node.send(['COMMAND', 'INFO', 'set'])).type !== 'error'
+}
+
 /** None if this user may not ask. @throws ConnectFailure */
 export async function lackingCommands(node: Pick<TribNode, 'send'>, names: readonly string[]): Promise<string[]> {
   const infos = replyItems(await node.send(['COMMAND', 'INFO', ...names]))

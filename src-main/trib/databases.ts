@@ -58,13 +58,20 @@ export async function inEachDatabase(node: TribNode): Promise<TribNode[]> {
 
 /**
  * Keys can only go to a database of the same number.
- * @throws TribRefusal if the target lacks a database in which the source has keys
+ * @throws TribRefusal if the target lacks a database in which the source has keys, or forbids it
  */
 export async function refuseMissingDatabases(source: TribNode, target: TribNode): Promise<void> {
   for (const { database } of await inEachDatabase(source)) {
-    if (database === 0 || (await target.hasDatabase(database))) continue
+    if (database === 0 || (await canFillDatabase(target, database))) continue
     throw new TribRefusal('MOVE_FAILED', [moveMessages.targetLacksDatabase(source.name, database, target.name)])
   }
+}
+
+/** False if the node has no such database. @throws TribRefusal if this user may not select it; ConnectFailure */
+export async function canFillDatabase(node: TribNode, database: number): Promise<boolean> {
+  const access = await node.accessTo(database)
+  if (access === 'forbidden') throw unseenDatabase(node, moveMessages.getsKeysInDatabase(database))
+  return access === 'allowed'
 }
 
 /** For users who may not run INFO: asks one database after the other, until the server has no more. */

@@ -149,14 +149,6 @@ export class TribNode {
     return Number.parseInt(version ?? '0') >= 9
   }
 
-  /**
-   * False if the server has no such database, or if this user may not select it.
-   * @throws ConnectFailure
-   */
-  async hasDatabase(database: number): Promise<boolean> {
-    return (await this.accessTo(database)) === 'allowed'
-  }
-
   /** A database that this user may not select may have keys all the same. @throws ConnectFailure */
   async accessTo(database: number): Promise<'allowed' | 'forbidden' | 'absent'> {
     try {

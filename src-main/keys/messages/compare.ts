@@ -41,7 +41,8 @@ export const compareMessages = defineMessages('compare', {
   noPrimary: 'There is no primary to scan.',
   noAnswer: 'no answer',
   notScanned: (node: string, reason: string) => `The scan of ${node} did not finish. ${reason}`,
-  slotsMoved: 'Slots kept moving, so the scan may have missed keys. Compare again after the reshard.',
+  slotsMoved:
+    'Slots were open or kept moving, so the scan may have missed keys. Compare again when their move has finished.',
   unservedSlots: (count: number) => `No primary serves ${plural(count, 'slot')}.`,
   strayKeys: (count: string) =>
     `Found ${plural(count, 'key')} on nodes that don't serve their slots, where no client can read them. trib fix moves them.`,

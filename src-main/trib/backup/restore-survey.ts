@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { hasRightChecksum, hasExpiringFields } from '../../engine/replication/rdb/payload-facts.ts'
 import { rdbMessages } from '../../keys/messages/rdb.ts'
 import { scanRdbFile } from '../../keys/rdb/scan-file.ts'
+import { canFillDatabase } from '../databases.ts'
 import type { TribListener } from '../event.ts'
 import { backupMessages } from '../messages/backup.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
@@ -112,7 +113,7 @@ function refuseDamaged(keys: readonly StoredKey[], fileName: string): void {
 /** A key in the wrong database is worse than none. */
 async function refuseMissingDatabase(owners: KeyOwners, database: number): Promise<void> {
   for (const node of owners.nodes.flatMap((owner) => [owner, ...owners.replicasOf(owner)])) {
-    if (await node.hasDatabase(database)) continue
+    if (await canFillDatabase(node, database)) continue
     throw new TribRefusal('BAD_ARGUMENT', [backupMessages.noSuchDatabase(database, node.name)])
   }
 }

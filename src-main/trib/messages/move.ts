@@ -4,6 +4,7 @@ import { plural } from '../../shared/plural.ts'
 export const moveMessages = defineMessages('move', {
   notAtomic: (why: string) => `[ERR] The slots cannot be moved as a whole: ${why}`,
   hasKeysInDatabase: (database: number) => `has keys in database ${database}`,
+  getsKeysInDatabase: (database: number) => `would get keys in database ${database}`,
   targetLacksDatabase: (source: string, database: number, target: string) =>
     `[ERR] Node ${source} has keys in database ${database}, and node ${target} has no such database. Start it with more cluster-databases.`,
   mayHaveKeysInDatabase: (database: number) => `may have keys in database ${database}`,

@@ -92,6 +92,8 @@ export const preflightMessages = defineMessages('preflight', {
   strayKeys: (target: string, hiddenCount: number) =>
     `${target} has ${hiddenCount} key(s) of slots that it does not serve.`,
   keepsStrayKeys: (obstacle: string) => `${obstacle} Keys move one by one, so that none of them is deleted.`,
+  commandTableUnknown: (node: string) =>
+    `This user may not run COMMAND INFO at ${node}, which shows whether an atomic migration would drop writes.`,
   commandMissing: (node: string, command: string) =>
     `${node} has no command ${command}, which an atomic migration may send.`,
   littleRoom: (target: string) => `${target} has little room left under maxmemory.`,
@@ -164,6 +166,8 @@ export const preflightMessages = defineMessages('preflight', {
     `${replica} has hashes with expiring fields. A replica of Redis can miss that such a field was made permanent, and deletes it once it takes over. Only a full sync corrects that.`,
   fieldsMayBeLost: (primary: string) =>
     `Clients have sent HPERSIST or HGETEX to ${primary}. A replica that was restarting or behind at the former expiry of such a field has lost it.`,
+  replicationUnchecked: (primary: string, commands: string) =>
+    `This user may not check ${primary} for writes that a replica of Redis can miss, and that a failover then loses (${commands}).`,
   vectorsNotReplicated: (primary: string) =>
     `Clients have sent VADD to ${primary}. Those that changed an element reach a replica only in a full sync, and are lost in a failover.`,
   raiseMaxmemory: '      Raise maxmemory, or allow that with --allow-eviction.',

@@ -13,10 +13,20 @@ export const LATEST_END_MS = 9_223_372_000_000_000_000
 const withExpiries = new WeakSet<TribNode>()
 const warned = new WeakSet<TribNode>()
 
+export class ExpiryUnknown extends TribRefusal {
+  /** The node's error reply to PTTL. */
+  readonly reply: Bytes
+
+  constructor(node: TribNode, key: Bytes, reply: Bytes) {
+    super('MOVE_FAILED', [moveMessages.expiryUnknown(keyText(key), node.name, reply)])
+    this.reply = reply
+  }
+}
+
 /**
  * Call it before MIGRATE. That sends the time which a key has left, and the target adds its own clock. For the greatest expiry time, which
  * some clients use for "never", the sum overflows: the target drops the key and says OK. So such keys get an earlier time first.
- * @throws TribRefusal also if the node doesn't tell a key's expiry; ConnectFailure
+ * @throws ExpiryUnknown, TribRefusal, ConnectFailure
  */
 export async function shortenFarExpiries(node: TribNode, keys: readonly Bytes[], onEvent: TribListener): Promise<void> {
   if (keys.length === 0 || !(await mayHaveExpiries(node))) return
@@ -26,8 +36,7 @@ export async function shortenFarExpiries(node: TribNode, keys: readonly Bytes[],
   )
   // ASK means that the key has gone.
   for (const [i, ttl] of ttls.entries())
-    if (ttl.type === 'error' && !ttl.message.startsWith('ASK '))
-      throw new TribRefusal('MOVE_FAILED', [moveMessages.expiryUnknown(keyText(keys[i]!), node.name, ttl.message)])
+    if (ttl.type === 'error' && !ttl.message.startsWith('ASK ')) throw new ExpiryUnknown(node, keys[i]!, ttl.message)
   // Half a year to spare, so that keys which were shortened before are left alone.
   const mostMs = BigInt(LATEST_END_MS) - BigInt(Date.now()) + 15_000_000_000n
   const far = keys.filter((_, i) => ttls[i]!.type === 'integer' && ttls[i]!.value > mostMs)

@@ -16,7 +16,7 @@ import { keySizes } from './key-sizes.ts'
 import { briefPortions } from './brief-portions.ts'
 import { compareBusyKeys } from './busy-keys.ts'
 import { FailoverGuard } from './failover-guard.ts'
-import { shortenFarExpiries } from './far-expiries.ts'
+import { ExpiryUnknown, shortenFarExpiries } from './far-expiries.ts'
 import { isLoginRefused, migrateCommand } from './migrate-command.ts'
 import { isGraceOver } from './stopping.ts'
 import { isLastingRefusal, refuseTarget } from './target-probe.ts'
@@ -192,9 +192,8 @@ export class KeyMover {
       await shortenFarExpiries(this.ends.source, batches.flat(), this.context.onEvent)
     } catch (error) {
       // MIGRATE would have got the same, and is tried again.
-      const down = error instanceof TribRefusal ? /: (CLUSTERDOWN [^:]*)$/.exec(error.message)?.[1] : undefined
-      if (down === undefined) throw error
-      return batches.map(() => down)
+      if (error instanceof ExpiryUnknown && error.reply.startsWith('CLUSTERDOWN')) return batches.map(() => error.reply)
+      throw error
     }
     const replies = await this.ends.source.sendAll(
       batches.map((keys) => this.commandFor(keys, replace, guard.timeoutMs)),

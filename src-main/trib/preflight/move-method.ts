@@ -1,5 +1,5 @@
 import { asciiUpper } from '../../shared/ascii.ts'
-import { lackingCommands } from '../command-calls.ts'
+import { describesCommands, lackingCommands } from '../command-calls.ts'
 import { refuseMissingDatabases } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { commonDialect, offeredDialects } from '../mover/atomic/offered-dialect.ts'
@@ -143,6 +143,20 @@ export async function checkTotal(target: TribNode, moves: readonly ComingMove[])
   if (hiddenCount === 0) return {}
   const obstacle = preflightMessages.strayKeys(target.name, hiddenCount)
   return { obstacle, warning: preflightMessages.keepsStrayKeys(obstacle) }
+}
+
+/** Without COMMAND INFO, neither the source's unsafe writes nor the commands that the target lacks can be found. */
+export async function checkCommandTable(
+  { source, target, targetReplicas }: ComingMove,
+  { migration }: MoveSettings,
+): Promise<Finding> {
+  if ((await commonDialect(source, target)) === undefined) return {}
+  for (const node of [source, target, ...targetReplicas]) {
+    if (await describesCommands(node)) continue
+    const fact = preflightMessages.commandTableUnknown(node.name)
+    return migration === 'atomic' ? { warning: fact } : { obstacle: fact }
+  }
+  return {}
 }
 
 /** An atomic migration sends keys and writes as commands, and completes although the target knows none of that name (`rename-command`). */

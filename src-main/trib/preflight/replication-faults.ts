@@ -8,6 +8,7 @@ import type { Message } from '../../shared/message.ts'
 import { preflightMessages } from '../messages/preflight.ts'
 import type { TribNode } from '../trib-node.ts'
 import { VOLATILE_HASHES } from '../verify/activity.ts'
+import { mayCompareEntries } from './stream-entries.ts'
 
 /* Redis replicates some writes wrongly, and nothing tells whether a replica has missed any. */
 
@@ -20,9 +21,21 @@ export async function lateFieldsWarning(primary: TribNode): Promise<Message | un
 /** For a primary that is to be replaced. @throws ConnectFailure */
 export async function replicationWarnings(primary: TribNode): Promise<Message[]> {
   const vectors = preflightMessages.vectorsNotReplicated(primary.name)
-  return [(await wasSent(primary, ['vadd'])) ? vectors : undefined, await lateFieldsWarning(primary)].filter(
-    (text) => text !== undefined,
-  )
+  return [
+    (await wasSent(primary, ['vadd'])) ? vectors : undefined,
+    await lateFieldsWarning(primary),
+    await uncheckedWarning(primary),
+  ].filter((text) => text !== undefined)
+}
+
+/** HPERSIST is the oldest of these writes. Without INFO, a server that has it may be Redis. */
+async function uncheckedWarning(primary: TribNode): Promise<Message | undefined> {
+  if ((await commandStatsOf(primary)) === undefined)
+    return (await lackingCommands(primary, ['hpersist'])).length > 0
+      ? undefined
+      : preflightMessages.replicationUnchecked(primary.name, 'INFO')
+  if (await mayCompareEntries(primary)) return undefined
+  return preflightMessages.replicationUnchecked(primary.name, 'SCAN, XINFO, XRANGE, READONLY')
 }
 
 /** A restart resets the command counts, and leaves a replica's old vectors. So this reads the keys. @throws TribRefusal, ConnectFailure */

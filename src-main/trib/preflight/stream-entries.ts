@@ -29,7 +29,7 @@ const MAX_LAGGING_ENTRIES = 10_000
  * @throws ConnectFailure
  */
 export async function lackOfEntries(replica: TribNode, primary: TribNode): Promise<TribRefusal | undefined> {
-  let keys = await idempotentStreams(primary)
+  let keys = (await idempotentStreams(primary)) ?? []
   for (let look = 0; look < LOOKS && keys.length > 0; look++) {
     if (look > 0) await delay(POLL_MS)
     const [, ...infos] = await replica.sendAll([
@@ -44,6 +44,13 @@ export async function lackOfEntries(replica: TribNode, primary: TribNode): Promi
   return new TribRefusal('NOT_SYNCED', [
     preflightMessages.streamEntriesLacking(replica.name, keyText(keys[0]!), tribMessages.resyncAdvice),
   ])
+}
+
+/** False if `lackOfEntries` is blind for this user. @throws ConnectFailure */
+export async function mayCompareEntries(primary: TribNode): Promise<boolean> {
+  const keys = await idempotentStreams(primary)
+  if (keys === undefined || keys.length === 0) return keys !== undefined
+  return !(await primary.sendAll([['READONLY'], ['XRANGE', keys[0]!, '+', '-'], ['READWRITE']])).some(isForbidden)
 }
 
 /** Whether the primary had added more entries than the replica, up to the replica's last one. @param held the replica's XINFO */
@@ -63,12 +70,13 @@ async function isLacking(held: RespValue, primary: TribNode, key: Bytes): Promis
   )
 }
 
-/** No counter shows a command's options, so the streams are asked. */
-async function idempotentStreams(node: TribNode): Promise<Bytes[]> {
+/** No counter shows a command's options, so the streams are asked. Undefined if this user may not ask. */
+async function idempotentStreams(node: TribNode): Promise<Bytes[] | undefined> {
   if (((await serverFacts(node)).redisVersion ?? 0) < IDMP_SINCE || (await countCalls(node, 'xadd')) === 0) return []
-  const keys = (await someStreams(node)) ?? []
-  const infos = keys.length === 0 ? [] : await node.sendAll(keys.map((key) => ['XINFO', 'STREAM', key]))
-  return keys.filter((_, i) => numberIn(infos[i]!, 'iids-added') > 0)
+  const keys = await someStreams(node)
+  if (keys === undefined || keys.length === 0) return keys
+  const infos = await node.sendAll(keys.map((key) => ['XINFO', 'STREAM', key]))
+  return infos.some(isForbidden) ? undefined : keys.filter((_, i) => numberIn(infos[i]!, 'iids-added') > 0)
 }
 
 /**
@@ -99,6 +107,10 @@ async function someStreams(node: TribNode): Promise<Bytes[] | undefined> {
     if (++scanCount >= MAX_SCANS || keys.length >= MAX_STREAMS) break
   }
   return refusals.length > 0 ? undefined : keys
+}
+
+function isForbidden(reply: RespValue): boolean {
+  return reply.type === 'error' && /^NOPERM|unknown command/.test(reply.message)
 }
 
 function numberIn(info: RespValue, name: string): number {

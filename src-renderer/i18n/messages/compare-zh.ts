@@ -34,7 +34,7 @@ export const compareZh: Translations['compare'] = {
   noPrimary: '没有可扫描的主节点。',
   noAnswer: '没有应答',
   notScanned: (node, reason) => `对 ${node} 的扫描没有完成。${reason}`,
-  slotsMoved: '槽一直在迁移，扫描可能漏掉了一些键。请在重新分片结束后再比较一次。',
+  slotsMoved: '有槽未完成迁移或一直在迁移，扫描可能漏掉了一些键。请在迁移结束后再比较一次。',
   unservedSlots: (count) => `有 ${count} 个槽没有主节点。`,
   strayKeys: (count) => `有 ${count} 个键位于不负责其槽的节点上，客户端读不到它们。trib fix 可以移动它们。`,
   databasesUnknown: '有的主节点没有告知哪些数据库中有键。可以指定一个数据库，只比较它。',

@@ -3,6 +3,7 @@ import type { Translations } from '../../../src-main/contract/messages.ts'
 export const moveZh: Translations['move'] = {
   notAtomic: (why) => `这些槽无法整体迁移：${why}`,
   hasKeysInDatabase: (database) => `的数据库 ${database} 中有键`,
+  getsKeysInDatabase: (database) => `的数据库 ${database} 将要接收键`,
   targetLacksDatabase: (source, database, target) =>
     `${source} 的数据库 ${database} 中有键，而 ${target} 没有该数据库。请调高它的 cluster-databases 后重新启动。`,
   mayHaveKeysInDatabase: (database) => `的数据库 ${database} 中可能有键`,

@@ -61,6 +61,7 @@ export const preflightZh: Translations['preflight'] = {
   replicaNotAtomic: (replica) => `副本 ${replica} 不支持原子迁移，会保留从其主节点迁出的键。`,
   strayKeys: (target, hiddenCount) => `${target} 上有 ${hiddenCount} 个键属于不由它负责的槽。`,
   keepsStrayKeys: (obstacle) => `${obstacle}逐键迁移不会删除它们。`,
+  commandTableUnknown: (node) => `此用户无权在 ${node} 上执行 COMMAND INFO，因此无法得知原子迁移是否会丢弃写入。`,
   commandMissing: (node, command) => `${node} 没有 ${command} 命令，而原子迁移可能会发送它。`,
   littleRoom: (target) => `${target} 的内存已接近 maxmemory。`,
   roomWatched: (target) => `${target} 在内存满时会淘汰键，因此迁移期间会监视它的剩余空间。`,
@@ -105,6 +106,8 @@ export const preflightZh: Translations['preflight'] = {
     `${replica} 上有带过期字段的哈希。Redis 的副本可能漏掉字段已被设为永久的变更，并在接管后删除该字段。只有全量同步能纠正这一点。`,
   fieldsMayBeLost: (primary) =>
     `客户端曾向 ${primary} 发送 HPERSIST 或 HGETEX。如果副本在这类字段原定的过期时刻正在重启或存在延迟，它就已丢失该字段。`,
+  replicationUnchecked: (primary, commands) =>
+    `此用户无权检查 ${primary} 上是否有 Redis 副本可能漏掉、并在故障转移时丢失的写入（${commands}）。`,
   vectorsNotReplicated: (primary) =>
     `客户端曾向 ${primary} 发送 VADD。对已有元素的修改只有在全量同步时才会到达副本，故障转移时会丢失。`,
   raiseMaxmemory: '请调高 maxmemory，或允许它淘汰键。',

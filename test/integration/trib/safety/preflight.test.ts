@@ -214,6 +214,13 @@ describe.skipIf(
       )
       expect([await third.get('{b}1'), code, stderr]).toEqual(['value', 1, expect.stringContaining('may not select')])
     }
+    await cluster.nodes[1]!.call('acl', 'setuser', 'default', 'resetdbs', 'db=0')
+    expect(
+      await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes'),
+    ).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('would get keys in database 3, which this user may not'),
+    })
   })
 
   it('room is found out without INFO', async () => {

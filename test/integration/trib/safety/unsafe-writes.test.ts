@@ -106,6 +106,23 @@ describeOn(NEWEST, 'scripts at %s', (kind) => {
     expect(await looking).toEqual({ command: 'EVAL', isDropped: false })
   })
 
+  it.each([0, 1])('make keys move one by one if node %i does not describe its commands', async (at) => {
+    const { cluster, source } = await threePrimaries(kind)
+    await fillSlots(source, [0], 10)
+    await cluster.nodes[at]!.call('acl', 'setuser', 'default', '-command')
+    const { stdout } = await cluster.trib(
+      'reshard',
+      cluster.address(0),
+      '--to',
+      cluster.ids[1]!,
+      '--ranges',
+      '0',
+      '--dry-run',
+      '--json',
+    )
+    expect(stdout).toMatch(/"way":"keys".*may not run COMMAND INFO/s)
+  })
+
   it('make keys move one by one only while clients keep sending them', async () => {
     const { cluster, source } = await threePrimaries(kind)
     await fillSlots(source, [0], 10)
