@@ -155,7 +155,7 @@ export async function planMoves(
 
 /**
  * Chooses and announces the way of each move.
- * @returns the moves that will go key by key: only there does a big key block its nodes
+ * @returns the moves that will go key by key: only there does a big key block its source
  * @throws TribRefusal
  */
 async function chooseWays(
@@ -199,7 +199,7 @@ function timed(estimate: MoveEstimate, isByKeys: boolean, settings: MoveSettings
   const throttledMs =
     settings?.keysPerSecond === undefined ? 0 : Math.round((estimate.keyCount * 1000) / settings.keysPerSecond)
   const keyPace = settings?.batchKeys === undefined ? estimate.keyPace : 'migrated'
-  // As a whole, slots move without stopping their nodes, however big a key is.
+  // In an atomic migration a child process sends the keys, and large collections go in pieces.
   const search = isByKeys ? {} : { bigKeys: [], isSearchComplete: true }
   return {
     ...estimate,

@@ -137,7 +137,7 @@ export class BringBack {
     let count = 0
     while (left.length > 0) {
       const some = left.splice(0, this.room?.mostKeysAtOnce ?? left.length)
-      await this.room?.admit(some.length, await keySizes(owner, some))
+      await this.room?.admit(some.length, () => keySizes(owner, some))
       count += await this.send(owner, ownerId, some)
     }
     return count

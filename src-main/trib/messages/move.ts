@@ -139,7 +139,7 @@ export const moveMessages = defineMessages('move', {
   sameEpoch: (nodeId: string, otherId: string, configEpoch: string) =>
     `Nodes ${nodeId} and ${otherId} still have the same epoch, ${configEpoch}.`,
   keysUnchecked: (source: string) =>
-    `Not every key of ${source} could be checked in time. Big ones will be found before their slot is opened.`,
+    `The plan has not measured every key of ${source}. Big ones will be found before their slot is opened.`,
   atomicUnderWay: (slots: string, source: string, target: string, state: string) =>
     `An atomic migration of slots ${slots} from ${source} to ${target} is under way: ${state}.`,
 })

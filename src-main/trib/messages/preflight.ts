@@ -173,6 +173,10 @@ export const preflightMessages = defineMessages('preflight', {
   raiseMaxmemory: '      Raise maxmemory, or allow that with --allow-eviction.',
   evictedMeanwhile: (node: string, evictedCount: number) =>
     `[ERR] Verification failed: ${node} has evicted ${plural(evictedCount, 'key')} while it received keys.`,
+  evictsNow: (node: string, policy: string) => [
+    `[ERR] Node ${node} has been set to evict keys meanwhile (maxmemory with ${policy}), so it gets no more.`,
+    '      A resume checks its room, and goes on in small batches if the keys fit.',
+  ],
   wouldEvictNext: (node: string, size: string, policy: string) =>
     `[ERR] Node ${node} has only ${size} left under maxmemory, and would evict keys for the next ones (${policy}).`,
   roomUnknown: (node: string) =>

@@ -37,7 +37,7 @@ export const verifyMessages = defineMessages('verify', {
     `      The keys of a first batch were saved before they moved. Once a node that can load them serves the slots: ${command}`,
   countsSaved: (path: string) => `      The counts of each slot are in ${path}`,
   evictedWhileReceiving: (node: string, count: number, received: string) => [
-    `[ERR] Verification failed: ${node} has evicted ${plural(count, 'key')} while it received ${received}.`,
+    `[ERR] Verification failed: ${node} has evicted at least ${plural(count, 'key')} while it received ${received}.`,
     '      Raise its maxmemory, or allow that with --allow-eviction.',
   ],
   streamErrors: (node: string) => `${node} could not load all that it was sent: see its log.`,

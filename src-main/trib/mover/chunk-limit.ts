@@ -33,7 +33,7 @@ export class ChunkLimit {
       nodes.primaryIds.map((nodeId) => unlessGone(async () => roomAt(await nodes.get(nodeId)))),
     )
     const most = least([
-      meter.memoryGuard === undefined ? Infinity : GUARDED_SLOTS,
+      meter.memoryGuard?.hasEvictingNode === true ? GUARDED_SLOTS : Infinity,
       ...rooms.map((room) => slotsFitting(room?.freeBytes, 1)),
     ])
     return new ChunkLimit((await roomAt(target)) && target, nodes.members.length, most)

@@ -9,11 +9,18 @@ export interface Throttle {
   keysPerSecond: number | undefined
 }
 
+/** Finds the sizes of some keys, in bytes. */
+export type MeasureKeys = () => Promise<readonly number[]>
+
 /** Stops keys before they are sent to a node that has no room for them. */
 export interface MemoryGuard {
+  /** Keys then go in small batches, and are measured first. */
+  readonly hasEvictingNode: boolean
   readonly mostKeysAtOnce: number
   /** @throws TribRefusal if this many keys must not be sent */
-  admit(keyCount: number, sizesBytes: readonly number[], receiver?: string): Promise<void>
+  admit(keyCount: number, measure?: MeasureKeys, receiver?: string): Promise<void>
+  /** A part of `admit`. @throws TribRefusal if the node has been set to evict since the work began */
+  refuseNewEviction(receiver?: string): Promise<void>
 }
 
 /** Counts what all pairs of nodes move together, reports progress once a second, and slows them down to the throttle. */
@@ -70,15 +77,10 @@ export class MoveMeter {
 
   /**
    * Waits until the throttle lets this many keys go, or until the signal stops the work.
-   * @param measure finds the keys' sizes in bytes, if a memory guard needs them
+   * @param measure is called if the memory guard needs the keys' sizes
    * @param receiver the name of the node that gets them, if it is only one
    */
-  async admit(
-    keys: number,
-    signal?: AbortSignal,
-    measure?: () => Promise<readonly number[]>,
-    receiver?: string,
-  ): Promise<void> {
+  async admit(keys: number, signal?: AbortSignal, measure?: MeasureKeys, receiver?: string): Promise<void> {
     let before = this.queuedKeys()
     this.queue = { keys: this.throttle.keysPerSecond === undefined ? 0 : before + keys, atMs: performance.now() }
     while (before > 0 && signal?.aborted !== true) {
@@ -89,7 +91,7 @@ export class MoveMeter {
       await delay(Math.min(LONGEST_WAIT_MS, Math.ceil((before * 1000) / keysPerSecond)))
       before -= ((performance.now() - since) * keysPerSecond) / 1000
     }
-    await this.memoryGuard?.admit(keys, (await measure?.()) ?? [], receiver)
+    await this.memoryGuard?.admit(keys, measure, receiver)
   }
 
   /** Cuts a batch into as many as the memory guard and the throttle want. Each is cut only when the one before has been sent. */

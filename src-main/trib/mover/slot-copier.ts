@@ -34,8 +34,8 @@ export class SlotCopier {
   private readonly ends: CopyEnds
   private readonly context: StepContext
   private readonly reader: SlotTextReader
-  /** Scripts, DUMP or RESTORE are forbidden here or not understood, so only MIGRATE is left. */
-  private isRefused = false
+  /** The move has failed. Or scripts, DUMP or RESTORE are forbidden here or not understood, so only MIGRATE is left. */
+  private isOver = false
   /** A try costs much, and the next crowded slot will have the same kind of keys and clients. */
   private hasCrowdedFailed = false
   private mayTakeBack: Promise<boolean> | undefined
@@ -56,11 +56,11 @@ export class SlotCopier {
     // A slot passes the throttle in one burst.
     const mostKeys = this.context.meter.mostKeysPerSecond ?? Infinity
     const fitting = slots.filter(({ keyCount }) => keyCount > 0 && keyCount <= mostKeys)
-    // A memory guard wants small batches first, and a copy takes whole slots.
+    // A node that evicts needs small batches, and a copy takes whole slots.
     if (
       fitting.length === 0 ||
-      this.isRefused ||
-      this.context.meter.memoryGuard !== undefined ||
+      this.isOver ||
+      this.context.meter.memoryGuard?.hasEvictingNode === true ||
       !(await canCopySlots(this.ends.source))
     )
       return
@@ -89,9 +89,14 @@ export class SlotCopier {
     if (failed !== undefined) throw failed.reason
   }
 
+  /** Begins no further slot. */
+  stop(): void {
+    this.isOver = true
+  }
+
   private async work(waiting: SlotWithKeys[], opened: Set<number>): Promise<void> {
     try {
-      for (let next = waiting.shift(); next !== undefined && !this.isRefused; next = waiting.shift())
+      for (let next = waiting.shift(); next !== undefined && !this.isOver; next = waiting.shift())
         await this.copySlot(next, opened)
     } catch (error) {
       waiting.length = 0
@@ -101,7 +106,7 @@ export class SlotCopier {
 
   private async copySlot({ slot, keyCount }: SlotWithKeys, opened: Set<number>): Promise<void> {
     if (isCrowded({ keyCount }) && this.hasCrowdedFailed) return
-    await this.context.meter.admit(keyCount, this.context.signal)
+    await this.context.meter.admit(keyCount, this.context.signal, undefined, this.ends.target.name)
     if (this.context.signal?.aborted === true) return
     const outcome = await new SlotCopy(this.ends, slot).run(keyCount, this.reader)
     if (outcome.isOpen) {
@@ -110,7 +115,7 @@ export class SlotCopier {
       this.context.meter.keysMoved(outcome.movedCount)
     } else if (outcome.why === 'not-taken' && isLastingRefusal(outcome.refusal))
       throw refuseTarget(this.ends.target, outcome.refusal)
-    else if (outcome.why === 'refused' || outcome.why === 'not-taken') this.isRefused = true
+    else if (outcome.why === 'refused' || outcome.why === 'not-taken') this.isOver = true
     else if (isCrowded({ keyCount })) this.hasCrowdedFailed = true
   }
 }

@@ -169,8 +169,8 @@ export class SlotMover {
         const begun = await this.begin(chunk)
         await this.takeTurn(begun)
         this.finishing = this.finish(begun)
-        // It is awaited with the next chunk. Until then its failure must not count as unhandled.
-        this.finishing.catch(() => undefined)
+        // Its failure is thrown with the next chunk, of which no more keys must leave the source until then.
+        this.finishing.catch(() => this.copier?.stop())
         this.chunkSize.mostSlots = await limit.read()
       }
       await this.finishing
@@ -259,7 +259,7 @@ export class SlotMover {
   private async tryTarget(slots: readonly number[]): Promise<void> {
     const [slot] = slots
     // Where a node evicts, it would do so for a large probe. The memory guard watches the room there.
-    if (slot === undefined || this.context.meter.memoryGuard !== undefined) return
+    if (slot === undefined || this.context.meter.memoryGuard?.hasEvictingNode === true) return
     if (this.isTargetTried) return refuseFullTarget(this.target, slot)
     const [keys = []] = await keysInSlots(this.source, [slot], [1])
     if (keys[0] === undefined) return

@@ -100,7 +100,6 @@ async function searchBigKeys(
     if (performance.now() > endsAt) return { bigKeys, isComplete: false }
     const [keys = []] = await keysInSlots(source, [slot], [Math.min(counts[i]!, SEARCH_BATCH)])
     bigKeys.push(...(await watch.find(source, slot, keys)))
-    if (counts[i]! > SEARCH_BATCH) return { bigKeys, isComplete: false }
   }
-  return { bigKeys, isComplete: true }
+  return { bigKeys, isComplete: counts.every((count) => count <= SEARCH_BATCH) }
 }

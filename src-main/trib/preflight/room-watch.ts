@@ -1,6 +1,6 @@
 import { roleOf } from '../import/source-role.ts'
 import { infoOf } from '../import/live/info-of.ts'
-import type { MemoryGuard } from '../mover/move-meter.ts'
+import type { MeasureKeys, MemoryGuard } from '../mover/move-meter.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { TribRefusal } from '../refusal.ts'
 import { formatDecimalBytes } from '../../shared/format.ts'
@@ -8,6 +8,7 @@ import { preflightMessages } from '../messages/preflight.ts'
 import type { TribNode } from '../trib-node.ts'
 import { unlessGone } from '../verify/holders.ts'
 import { MAX_COMPACT_BYTES } from './encodings.ts'
+import { LimitWatch, type Servers } from './limit-watch.ts'
 import { RESERVE_BYTES, roomAt, type Room } from './room.ts'
 
 const MAX_KEYS = 20
@@ -17,8 +18,6 @@ const BATCHES_UNDER_WAY = 3
 const COMPACT_GROWTH = 10
 /** For keys that are larger than those so far. */
 const MARGIN = 2
-
-type Servers = Pick<OperationContext['nodes'], 'get' | 'nameOf'>
 
 interface Look {
   readonly room: Room
@@ -30,14 +29,16 @@ export class RoomWatch implements MemoryGuard {
   private readonly nodes: Servers
   /** By node id. */
   private readonly atStart: ReadonlyMap<string, Look>
+  private readonly others: LimitWatch
   private sentCount = 0
 
-  private constructor(nodes: Servers, atStart: ReadonlyMap<string, Look>) {
+  private constructor(nodes: Servers, atStart: ReadonlyMap<string, Look>, others: LimitWatch) {
+    this.others = others
     this.nodes = nodes
     this.atStart = atStart
   }
 
-  /** Undefined if none of these nodes evicts, or if they may. */
+  /** Undefined if the nodes may evict. */
   static async over(
     nodeIds: readonly string[],
     { nodes, settings }: { readonly nodes: Servers; readonly settings: OperationContext['settings'] },
@@ -47,7 +48,7 @@ export class RoomWatch implements MemoryGuard {
     const evicting = new Map(
       nodeIds.flatMap((nodeId, i) => (looks[i] === undefined ? [] : [[nodeId, looks[i]] as const])),
     )
-    return evicting.size === 0 ? undefined : new RoomWatch(nodes, evicting)
+    return new RoomWatch(nodes, evicting, await LimitWatch.over(nodeIds, nodes))
   }
 
   /** The same for a server outside the cluster. */
@@ -55,12 +56,23 @@ export class RoomWatch implements MemoryGuard {
     return RoomWatch.over([server.name], { nodes: { get: async () => server, nameOf: (name) => name }, settings })
   }
 
+  get hasEvictingNode(): boolean {
+    return this.atStart.size > 0
+  }
+
   get mostKeysAtOnce(): number {
-    return Math.min(MAX_KEYS, Math.max(1, this.sentCount))
+    return this.hasEvictingNode ? Math.min(MAX_KEYS, Math.max(1, this.sentCount)) : Infinity
+  }
+
+  refuseNewEviction(receiver?: string): Promise<void> {
+    return this.others.refuseEvicting(receiver)
   }
 
   /** Where sizes are not known, the keys so far tell how much room the next ones need. */
-  async admit(keyCount: number, sizes: readonly number[], receiver?: string): Promise<void> {
+  async admit(keyCount: number, measure?: MeasureKeys, receiver?: string): Promise<void> {
+    await this.refuseNewEviction(receiver)
+    if (!this.hasEvictingNode) return
+    const sizes = (await measure?.()) ?? []
     const mostBytes =
       BATCHES_UNDER_WAY *
       sizes.reduce((sum, size) => sum + size * (size <= MAX_COMPACT_BYTES ? COMPACT_GROWTH : MARGIN), 0)

@@ -96,14 +96,20 @@ export async function fullNodeWarning(node: TribNode): Promise<Message | undefin
 }
 
 /** By the names of INFO memory. */
-async function memoryFacts(node: TribNode): Promise<ReadonlyMap<string, string> | undefined> {
-  const info = await node.send(['INFO', 'memory'])
+export async function memoryFacts(
+  node: TribNode,
+  timeoutMs?: number,
+): Promise<ReadonlyMap<string, string> | undefined> {
+  const info = await node.send(['INFO', 'memory'], timeoutMs)
   if (info.type !== 'error') return infoFields(info)
   const [settings, stats] = (
-    await node.sendAll([
-      ['CONFIG', 'GET', 'maxmemory*'],
-      ['MEMORY', 'STATS'],
-    ])
+    await node.sendAll(
+      [
+        ['CONFIG', 'GET', 'maxmemory*'],
+        ['MEMORY', 'STATS'],
+      ],
+      timeoutMs,
+    )
   ).map(fieldMap)
   const [limit, policy, used] = [
     settings!.get('maxmemory'),

@@ -55,6 +55,8 @@ export async function verifying(
   try {
     await act({ ...context, verification, onEvent })
   } catch (error) {
+    if (error instanceof TribRefusal && ['KEYS_MISSING', 'TARGET_REFUSES'].includes(error.code))
+      await verification.warnOfEvictions()
     verification.close('unfinished')
     throw error
   }
@@ -181,6 +183,17 @@ class Verification implements OperationVerification {
     for (const nodeId of this.scope.nodeIds) this.refuseEviction(nodeId, 'keys')
   }
 
+  /** For an operation that has stopped. Keys were still under way when its refusal was worded. */
+  async warnOfEvictions(): Promise<void> {
+    if (this.context.settings.allowsEviction === true) return
+    await this.comparison.readCounters(this.scope.nodeIds)
+    for (const nodeId of this.scope.nodeIds) {
+      const count = this.evictedCountAt(nodeId)
+      if (count > (this.evictedCounts.get(nodeId) ?? 0))
+        this.doubt(verifyMessages.evicted(this.context.nodes.nameOf(nodeId), count))
+    }
+  }
+
   async refuseMissingKeys(): Promise<void> {
     this.refuseLoss(await this.comparison.compareAll())
   }
@@ -276,10 +289,15 @@ class Verification implements OperationVerification {
   /** A target that evicts makes room for the keys that it gets by dropping others. */
   private refuseEviction(targetId: string, received: 'slots' | 'keys' = 'slots'): void {
     const now = this.comparison.activity[targetId]
-    const count = (now?.since.evicted ?? 0) - (this.evictedEarlier[targetId]?.since.evicted ?? 0)
+    const count = this.evictedCountAt(targetId)
     if (now === undefined || count <= 0 || this.context.settings.allowsEviction === true) return
     this.evictedCounts.set(targetId, count)
     throw new TribRefusal('KEYS_MISSING', [verifyMessages.evictedWhileReceiving(now.name, count, received)])
+  }
+
+  /** Since this process began. */
+  private evictedCountAt(nodeId: string): number {
+    return (this.comparison.activity[nodeId]?.since.evicted ?? 0) - (this.evictedEarlier[nodeId]?.since.evicted ?? 0)
   }
 
   private save(isAtRest: boolean): void {

@@ -99,6 +99,6 @@ export const moveZh: Translations['move'] = {
     `${target} 要有 ${neededCount} 个副本完成同步后才接受写入（min-replicas-to-write）。`,
   epochUnknown: (nodeId, configEpoch, otherId) => `节点 ${nodeId} 还不知道节点 ${otherId} 的纪元 ${configEpoch}。`,
   sameEpoch: (nodeId, otherId, configEpoch) => `节点 ${nodeId} 和 ${otherId} 的纪元仍然相同：${configEpoch}。`,
-  keysUnchecked: (source) => `未能及时检查 ${source} 的所有键。大键会在迁移其所在的槽之前被发现。`,
+  keysUnchecked: (source) => `计划没有测量 ${source} 的所有键。大键会在迁移其所在的槽之前被发现。`,
   atomicUnderWay: (slots, source, target, state) => `槽 ${slots} 正在从 ${source} 原子迁移到 ${target}：${state}。`,
 }

@@ -112,6 +112,8 @@ export const preflightZh: Translations['preflight'] = {
     `客户端曾向 ${primary} 发送 VADD。对已有元素的修改只有在全量同步时才会到达副本，故障转移时会丢失。`,
   raiseMaxmemory: '请调高 maxmemory，或允许它淘汰键。',
   evictedMeanwhile: (node, evictedCount) => `验证失败：${node} 在接收键期间淘汰了 ${evictedCount} 个键。`,
+  evictsNow: (node, policy) =>
+    `${node} 在此期间被设置为会淘汰键（maxmemory，${policy}），因此不再向它发送键。继续操作时会检查它的剩余空间，放得下则分小批迁移。`,
   wouldEvictNext: (node, size, policy) => `${node} 距 maxmemory 只剩 ${size}，继续下去会淘汰键（${policy}）。`,
   roomUnknown: (node) => `此用户无权查询 ${node} 的剩余空间。如果它已满并会淘汰键，键将会丢失。`,
   sizesUnknown: (source, target) =>

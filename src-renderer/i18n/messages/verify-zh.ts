@@ -28,7 +28,7 @@ export const verifyZh: Translations['verify'] = {
   firstBatchSaved: (command) => `第一批键在迁移之前已保存。等能加载它们的节点负责这些槽之后，请执行：${command}`,
   countsSaved: (path) => `各槽的计数保存在 ${path}`,
   evictedWhileReceiving: (node, count) =>
-    `验证失败：${node} 在接收键期间淘汰了 ${count} 个键。请调高它的 maxmemory，或允许它淘汰键。`,
+    `验证失败：${node} 在接收键期间至少淘汰了 ${count} 个键。请调高它的 maxmemory，或允许它淘汰键。`,
   streamErrors: (node) => `${node} 未能加载收到的全部数据，详情见它的日志。`,
   flushed: (node) => `${node} 在此期间被清空过。`,
   restarted: (node) => `${node} 在此期间重启过。`,

@@ -36,6 +36,6 @@ it('before slots move, it is told which, what they hold, how long it takes and w
     '    A -> C: 12 (1 slot, 10 keys, about 10.0 kB)',
     '  To move: 4 slots, 40 keys, about 40.0 kB, in about 3.0 s.',
     '[WARNING] Key "größer" (slot 9, at 127.0.0.1:7001) takes 400 MB: moving it will stop both nodes for about 8.0 s, longer than a quarter of the node timeout.',
-    '[WARNING] Not every key of 127.0.0.1:7001 could be checked in time. Big ones will be found before their slot is opened.',
+    '[WARNING] The plan has not measured every key of 127.0.0.1:7001. Big ones will be found before their slot is opened.',
   ])
 })

@@ -193,7 +193,7 @@ export class LiveCopier {
             Math.min(memoryGuard?.mostKeysAtOnce ?? MAX_KEYS, MAX_KEYS, Math.floor(BATCH_BYTES / this.keyBytes)),
           )),
         )
-        if (meter === undefined) await memoryGuard?.admit(batch.length, await keySizes(source.node, batch))
+        if (meter === undefined) await memoryGuard?.admit(batch.length, () => keySizes(source.node, batch))
         else await meter.admit(batch.length, signal, () => keySizes(source.node, batch))
         this.refuseStopped()
         for (const portion of await (isSourceLimited
@@ -205,7 +205,7 @@ export class LiveCopier {
     }
     // All lanes have ended when this returns, also after a failure.
     const ended = await Promise.allSettled(
-      Array.from({ length: memoryGuard === undefined && !isSourceLimited ? LANES : 1 }, lane),
+      Array.from({ length: memoryGuard?.hasEvictingNode === true || isSourceLimited ? 1 : LANES }, lane),
     )
     for (const one of ended) if (one.status === 'rejected') throw one.reason
   }

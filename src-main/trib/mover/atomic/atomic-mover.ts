@@ -97,6 +97,7 @@ export class AtomicMover {
     for (const job of [...jobsWhere(true), ...jobsWhere(false)]) {
       if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()
       await refuseWithoutDisk(this.ends.target)
+      await this.context.meter.memoryGuard?.refuseNewEviction(this.ends.target.name)
       this.context.touch(job.slots)
       const refusal = await this.migrate(job)
       if (refusal !== undefined) return { refusal }

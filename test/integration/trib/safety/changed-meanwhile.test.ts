@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
+import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import { until } from '../../../tools/support/until.ts'
 import { ImportProcess } from '../live-import/import-process.ts'
+import { itOn } from '../on-kinds.ts'
 import { namesIn, sizesOf, threePrimaries } from './filled-cluster.ts'
-import { fill, leaveRoom, withServer } from './import-lab.ts'
-import { expectSuccess } from './move-lab.ts'
+import { fill, leaveRoom, numberIn, withServer } from './import-lab.ts'
+import { expectSuccess, fillSlots, slotRun, startMove, unfinished } from './move-lab.ts'
 
 const WHAT = 'servers that change while trib works'
 const inOneSlot = (count: number): string[] => Array.from({ length: count }, (_, i) => `{b}${i}`)
@@ -63,6 +65,65 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a password that changes', () 
       await cluster.trib('resume', importing.operation!, '--user', 'mover', '-a', 'new', '--throttle', '100000'),
     )
     expect([await cluster.keyTotal(), await sizesOf(server)]).toEqual([4000, [0]])
+  })
+})
+
+describe.skipIf(isKindMissing('redis-7.4', WHAT))('a node that is set to evict', () => {
+  const STOPPED = expect.stringContaining('has been set to evict keys meanwhile')
+  const limit = async (node: TestNode, roomBytes: number): Promise<unknown> =>
+    node.call(
+      'config',
+      'set',
+      'maxmemory-policy',
+      'allkeys-lru',
+      'maxmemory',
+      (await numberIn(node, 'used_memory')) + roomBytes,
+    )
+
+  it.each([[[]], [['--pipeline', '200']]])('gets no more keys of a move, and so evicts none: %j', async (options) => {
+    const { cluster, source, target } = await threePrimaries('redis-7.4')
+    await fillSlots(source, slotRun(0, 40), 1000, 'v'.repeat(300))
+    const { ended } = await startMove(cluster, '0-39', '--throttle', '10000', ...options)
+    await until('keys arrive', async () => (await sizesOf(target))[0]! > 2000)
+    await limit(target, 5_000_000)
+    expect([await ended, await cluster.keyTotal()]).toMatchObject([{ code: 1, stderr: STOPPED }, 40_000])
+    await limit(target, 100_000_000)
+    expectSuccess(await cluster.trib('resume', await unfinished(cluster), '--throttle', '1000000'))
+    expect(await sizesOf(source, target)).toEqual([0, 40_000])
+  })
+
+  it('is named with all that it has evicted', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-7.4')
+    await fillSlots(source, slotRun(0, 40), 1000, 'v'.repeat(300))
+    const { ended } = await startMove(cluster, '0-39', '--throttle', '10000')
+    await until('keys arrive', async () => (await sizesOf(target))[0]! > 8000)
+    await limit(target, -1_500_000)
+    const { code, stdout, stderr } = await ended
+    const named = [...(stdout + stderr).matchAll(/has evicted (?:at least )?(\d+)/g)].map(([, count]) => Number(count))
+    const evictedCount = await numberIn(target, 'evicted_keys')
+    // Our own questions take memory, too.
+    expect([code, Math.max(...named) / evictedCount]).toEqual([1, expect.closeTo(1, 1)])
+  })
+
+  it('gets no more keys of an import', async () => {
+    const { cluster, server, from } = await withServer()
+    await fill(server, namesIn(5000, 6000), 'v'.repeat(2000))
+    const importing = new ImportProcess([...from, '--throttle', '1000'], cluster.journalFolder)
+    await until('keys arrive', async () => (await cluster.keyTotal()) > 0)
+    await limit(cluster.nodes[0]!, 6_000_000)
+    expect([await importing.end(), importing.output]).toEqual([1, STOPPED])
+    expect((await cluster.keyTotal()) + (await sizesOf(server))[0]!).toBe(6000)
+  })
+
+  itOn(['redis-8.8', 'valkey-9'], 'gets no further atomic migration: %s', async (kind) => {
+    const { cluster, source, target } = await threePrimaries(kind)
+    await fillSlots(source, [1], 300)
+    await source.call('config', 'set', 'rdb-key-save-delay', 50_000)
+    await fillSlots(source, [0], 40)
+    const { ended } = await startMove(cluster, '0-1')
+    await until('the first has begun', async () => (await numberIn(source, 'total_forks')) > 0, 30_000)
+    await limit(target, 50_000_000)
+    expect([await ended, await cluster.keyTotal()]).toMatchObject([{ code: 1, stderr: STOPPED }, 340])
   })
 })
 

@@ -117,7 +117,7 @@ describe('keys that would stop their node for too long', () => {
   it('are looked for among the first thousand of a slot', async () => {
     paper.keys.set(3, 1001).set(4, 1)
     expect(await survey(3, 4)).toMatchObject({ bigKeys: [big], isSearchComplete: false })
-    expect(keysAsked().slice(2)).toEqual(['3 1000'])
+    expect(keysAsked().slice(2)).toEqual(['3 1000', '4 1'])
   })
 
   it('are looked for during five seconds', async () => {
