@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Progress, TribListener } from '../event.ts'
+import type { TribRefusal } from '../refusal.ts'
 
 const SAY_EVERY_MS = 1000
 const LONGEST_WAIT_MS = 250
@@ -19,8 +20,8 @@ export interface MemoryGuard {
   readonly mostKeysAtOnce: number
   /** @throws TribRefusal if this many keys must not be sent */
   admit(keyCount: number, measure?: MeasureKeys, receiver?: string): Promise<void>
-  /** A part of `admit`. @throws TribRefusal if the node has been set to evict since the work began */
-  refuseNewEviction(receiver?: string): Promise<void>
+  /** The refusal that `admit` throws if the node has been set to evict since the work began. */
+  newEviction(receiver?: string): Promise<TribRefusal | undefined>
 }
 
 /** Counts what all pairs of nodes move together, reports progress once a second, and slows them down to the throttle. */

@@ -3,6 +3,8 @@ import type { SlotMove } from '../plan/plan-primary.ts'
 import { inEachDatabase, refuseMissingDatabases } from '../databases.ts'
 import { slotsOf } from '../../shared/slots.ts'
 import { moveMessages } from '../messages/move.ts'
+import { preflightMessages } from '../messages/preflight.ts'
+import { roomAt } from '../preflight/room.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { AtomicDialect } from './atomic/atomic-server.ts'
 import { commonDialect } from './atomic/offered-dialect.ts'
@@ -51,6 +53,9 @@ export async function chooseWay(
   if (strays.some((count) => count > 0)) return byKeys(moveMessages.targetHasKeys(target.name))
   const obstacle = move.slots.map((slot) => keyByKey?.get(slot)).find((why) => why !== undefined)
   if (obstacle !== undefined) return byKeys(obstacle)
+  // The preflight may have seen other settings, or a replica.
+  if (settings.allowsEviction !== true && (await roomAt(target))?.evicts === true)
+    return byKeys(preflightMessages.roomWatched(target.name))
   return { way: dialect, why: '' }
 }
 

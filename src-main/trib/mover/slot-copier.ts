@@ -107,7 +107,7 @@ export class SlotCopier {
   private async copySlot({ slot, keyCount }: SlotWithKeys, opened: Set<number>): Promise<void> {
     if (isCrowded({ keyCount }) && this.hasCrowdedFailed) return
     await this.context.meter.admit(keyCount, this.context.signal, undefined, this.ends.target.name)
-    if (this.context.signal?.aborted === true) return
+    if (this.context.signal?.aborted === true || this.context.meter.memoryGuard?.hasEvictingNode === true) return
     const outcome = await new SlotCopy(this.ends, slot).run(keyCount, this.reader)
     if (outcome.isOpen) {
       opened.add(slot)

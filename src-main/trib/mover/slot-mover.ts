@@ -156,6 +156,8 @@ export class SlotMover {
       counts.length,
       counts.reduce((sum, count) => sum + count, 0),
     )
+    // Only now may the target be a primary that evicts, as in a rollback. That decides how keys go.
+    await this.context.meter.memoryGuard?.newEviction(this.target.name)
     const limit = await ChunkLimit.of(this.target, this.context)
     this.chunkSize.mostSlots = await limit.read()
     try {

@@ -1,27 +1,35 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { roleOf } from '../import/source-role.ts'
-import { preflightMessages } from '../messages/preflight.ts'
 import { LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
-import { TribRefusal } from '../refusal.ts'
 import { unlessGone } from '../verify/holders.ts'
-import { memoryFacts, roomAt, roomIn, type Room } from './room.ts'
+import { memoryFacts, roomAt, roomIn } from './room.ts'
 
 const LOOK_EVERY_MS = 25
+/** Keeps the cost low where keys go to many nodes. */
+const MORE_MS_PER_NODE = 2
 /** A node that hangs must not hold up the checks for its failover. A later answer counts for the next batch. */
 const WAIT_MS = 250
-const RETRY_MS = 1000
+const RETRY_MS = 5000
 
 export type Servers = Pick<OperationContext['nodes'], 'get' | 'nameOf'>
 
+export interface EvictingNode {
+  readonly nodeId: string
+  readonly policy: string
+  /** False if it had such settings at the start, as a replica. */
+  readonly isNewSetting: boolean
+}
+
 interface Watched {
   readonly nodeId: string
-  readonly isPrimary: boolean
-  room: Room | undefined
+  readonly isNewSetting: boolean
+  /** Only while it evicts. */
+  policy: string | undefined
   dueAtMs: number
 }
 
-/** Watches nodes that did not evict when the work began. Keys go to them in large batches, whose sizes nobody has measured. */
+/** Notices when nodes begin to evict: because their settings change, or because they become primaries. */
 export class LimitWatch {
   private readonly nodes: Servers
   private readonly watched: readonly Watched[]
@@ -32,39 +40,32 @@ export class LimitWatch {
   }
 
   static async over(nodeIds: readonly string[], nodes: Servers): Promise<LimitWatch> {
-    const watched = await Promise.all(
-      nodeIds.map((nodeId) =>
-        unlessGone(async () => {
-          const node = await nodes.get(nodeId)
-          const [room, { primary }] = await Promise.all([roomAt(node), roleOf(node)])
-          return room?.evicts === true ? undefined : { nodeId, isPrimary: primary === undefined, room, dueAtMs: 0 }
-        }),
-      ),
-    )
+    const rooms = await Promise.all(nodeIds.map((nodeId) => unlessGone(async () => roomAt(await nodes.get(nodeId)))))
     return new LimitWatch(
       nodes,
-      watched.filter((one) => one !== undefined),
+      nodeIds.map((nodeId, i) => ({ nodeId, isNewSetting: rooms[i]?.evicts !== true, policy: undefined, dueAtMs: 0 })),
     )
   }
 
-  /** @param receiver a node's name; without it, all primaries @throws TribRefusal TARGET_REFUSES if one evicts now */
-  async refuseEvicting(receiver?: string): Promise<void> {
-    const receivers = this.watched.filter(({ nodeId, isPrimary }) =>
-      receiver === undefined ? isPrimary : this.nodes.nameOf(nodeId) === receiver,
-    )
-    const looks = receivers.filter(({ dueAtMs }) => dueAtMs <= performance.now()).map((one) => this.look(one))
+  /** @param receiver a node's name, if only that one matters */
+  async evicting(receiver?: string): Promise<EvictingNode[]> {
+    const some = this.watched.filter(({ nodeId }) => receiver === undefined || this.nodes.nameOf(nodeId) === receiver)
+    const pauseMs = LOOK_EVERY_MS + MORE_MS_PER_NODE * (some.length - 1)
+    const looks = some.filter(({ dueAtMs }) => dueAtMs <= performance.now()).map((one) => this.look(one, pauseMs))
     if (looks.length > 0) await Promise.race([Promise.all(looks), delay(WAIT_MS, undefined, { ref: false })])
-    for (const { nodeId, room } of receivers)
-      if (room?.evicts === true)
-        throw new TribRefusal('TARGET_REFUSES', [preflightMessages.evictsNow(this.nodes.nameOf(nodeId), room.policy)])
+    return some.flatMap(({ nodeId, policy, isNewSetting }) =>
+      policy === undefined ? [] : [{ nodeId, policy, isNewSetting }],
+    )
   }
 
-  private async look(watched: Watched): Promise<void> {
+  private async look(watched: Watched, pauseMs: number): Promise<void> {
     watched.dueAtMs = Infinity
-    const answer = await unlessGone(async () => ({
-      room: roomIn(await memoryFacts(await this.nodes.get(watched.nodeId), LONG_TIMEOUT_MS)),
-    }))
-    watched.dueAtMs = performance.now() + (answer === undefined ? RETRY_MS : LOOK_EVERY_MS)
-    if (answer !== undefined) watched.room = answer.room
+    const hasAnswered = await unlessGone(async () => {
+      const node = await this.nodes.get(watched.nodeId)
+      const room = roomIn(await memoryFacts(node, LONG_TIMEOUT_MS))
+      watched.policy = room?.evicts === true && (await roleOf(node)).primary === undefined ? room.policy : undefined
+      return true
+    })
+    watched.dueAtMs = performance.now() + (hasAnswered === true ? pauseMs : RETRY_MS)
   }
 }

@@ -55,8 +55,7 @@ export async function verifying(
   try {
     await act({ ...context, verification, onEvent })
   } catch (error) {
-    if (error instanceof TribRefusal && ['KEYS_MISSING', 'TARGET_REFUSES'].includes(error.code))
-      await verification.warnOfEvictions()
+    await verification.warnOfEvictions(error)
     verification.close('unfinished')
     throw error
   }
@@ -183,14 +182,15 @@ class Verification implements OperationVerification {
     for (const nodeId of this.scope.nodeIds) this.refuseEviction(nodeId, 'keys')
   }
 
-  /** For an operation that has stopped. Keys were still under way when its refusal was worded. */
-  async warnOfEvictions(): Promise<void> {
+  /** Keys were still under way when a refusal was worded, and of moves that fail side by side only one is reported. */
+  async warnOfEvictions(failure: unknown): Promise<void> {
     if (this.context.settings.allowsEviction === true) return
-    await this.comparison.readCounters(this.scope.nodeIds)
-    for (const nodeId of this.scope.nodeIds) {
+    // After other failures a node may hang, and the last counters have to do.
+    if (failure instanceof TribRefusal && ['KEYS_MISSING', 'TARGET_REFUSES'].includes(failure.code))
+      await this.comparison.readCounters(this.scope.nodeIds)
+    for (const [nodeId, { name }] of Object.entries(this.comparison.activity)) {
       const count = this.evictedCountAt(nodeId)
-      if (count > (this.evictedCounts.get(nodeId) ?? 0))
-        this.doubt(verifyMessages.evicted(this.context.nodes.nameOf(nodeId), count))
+      if (count > 0) this.doubt(verifyMessages.evicted(name, count))
     }
   }
 

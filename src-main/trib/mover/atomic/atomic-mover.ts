@@ -97,7 +97,7 @@ export class AtomicMover {
     for (const job of [...jobsWhere(true), ...jobsWhere(false)]) {
       if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()
       await refuseWithoutDisk(this.ends.target)
-      await this.context.meter.memoryGuard?.refuseNewEviction(this.ends.target.name)
+      await this.refuseNewEviction()
       this.context.touch(job.slots)
       const refusal = await this.migrate(job)
       if (refusal !== undefined) return { refusal }
@@ -150,8 +150,12 @@ export class AtomicMover {
       const writes = await UnsafeWrites.watch(this.ends.source)
       const begun = await this.begin(job)
       if ('refusal' in begun) return begun.refusal
-      const report = await followMigration(this.server, this.ends, begun.name, this.context, async () =>
-        this.forbids(await writes.seen()),
+      const report = await followMigration(
+        this.server,
+        this.ends,
+        begun.name,
+        this.context,
+        async () => this.forbids(await writes.seen()) || (await this.newEviction()) !== undefined,
       )
       const hasFailedOver = await this.followSource()
       await this.refuseLostWrites(report)
@@ -165,11 +169,21 @@ export class AtomicMover {
       const { source, target } = this.ends
       await cancelDeadExports(source, target, job.slots)
       if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()
+      await this.refuseNewEviction()
       if (unsafe !== undefined && this.forbids(unsafe))
         return moveMessages.commandMayBeDropped(unsafe.command, source.name)
       if (hasFailedOver || wasDisplaced(report)) continue
       return moveMessages.migrationEnded(source.name, target.name, report.outcome === 'failed', report.message)
     }
+  }
+
+  private async newEviction(): Promise<TribRefusal | undefined> {
+    return this.context.meter.memoryGuard?.newEviction(this.ends.target.name)
+  }
+
+  private async refuseNewEviction(): Promise<void> {
+    const refusal = await this.newEviction()
+    if (refusal !== undefined) throw refusal
   }
 
   /** A user who asks for an atomic migration has been warned of the commands that are only not proven. */
@@ -220,7 +234,7 @@ export class AtomicMover {
 }
 
 /**
- * Follows a migration to its end. Cancels it when the operation is stopped, when the server gets nowhere, or when it would drop writes.
+ * Follows a migration to its end. Cancels it when the operation is stopped, when the server gets nowhere, or when it would lose data.
  * @throws TribRefusal
  */
 export async function followMigration(
@@ -228,7 +242,7 @@ export async function followMigration(
   ends: MigrationEnds,
   name: Bytes,
   context: Pick<StepContext, 'onEvent' | 'signal'>,
-  wouldDropWrites?: () => Promise<boolean>,
+  wouldLoseData?: () => Promise<boolean>,
 ): Promise<MigrationReport> {
   const { source, target } = ends
   let said: MigrationReport | undefined
@@ -261,7 +275,7 @@ export async function followMigration(
     // The source may not have noticed yet that the previous migration was cancelled.
     if (isBusy(report.message) && performance.now() < turnEndsAt) excusedRetries = report.retries
     const isInVain = report.retries - excusedRetries >= MAX_RETRIES || performance.now() - saidAt > STALLED_MS
-    if (!isCancelling && (context.signal?.aborted === true || isInVain || (await wouldDropWrites?.()) === true)) {
+    if (!isCancelling && (context.signal?.aborted === true || isInVain || (await wouldLoseData?.()) === true)) {
       isCancelling = await server.cancel(ends, name)
       if (isInVain && isCancelling) return { ...report, outcome: 'failed' }
     }

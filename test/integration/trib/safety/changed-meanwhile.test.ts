@@ -1,4 +1,7 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { DEFAULT_MOVE_SETTINGS } from '../../../../src-main/trib/mover/move-settings.ts'
+import { chooseWay } from '../../../../src-main/trib/mover/move-way.ts'
+import { TribNode } from '../../../../src-main/trib/trib-node.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import { until } from '../../../tools/support/until.ts'
@@ -6,7 +9,7 @@ import { ImportProcess } from '../live-import/import-process.ts'
 import { itOn } from '../on-kinds.ts'
 import { namesIn, sizesOf, threePrimaries } from './filled-cluster.ts'
 import { fill, leaveRoom, numberIn, withServer } from './import-lab.ts'
-import { expectSuccess, fillSlots, slotRun, startMove, unfinished } from './move-lab.ts'
+import { expectSuccess, fillSlots, forgetEnd, slotRun, slowMigration, startMove, unfinished } from './move-lab.ts'
 
 const WHAT = 'servers that change while trib works'
 const inOneSlot = (count: number): string[] => Array.from({ length: count }, (_, i) => `{b}${i}`)
@@ -115,15 +118,40 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a node that is set to evict',
     expect((await cluster.keyTotal()) + (await sizesOf(server))[0]!).toBe(6000)
   })
 
-  itOn(['redis-8.8', 'valkey-9'], 'gets no further atomic migration: %s', async (kind) => {
+  itOn(['redis-8.8', 'valkey-9'], 'has its atomic migration cancelled: %s', async (kind) => {
     const { cluster, source, target } = await threePrimaries(kind)
-    await fillSlots(source, [1], 300)
-    await source.call('config', 'set', 'rdb-key-save-delay', 50_000)
-    await fillSlots(source, [0], 40)
-    const { ended } = await startMove(cluster, '0-1')
-    await until('the first has begun', async () => (await numberIn(source, 'total_forks')) > 0, 30_000)
+    const { ended } = await slowMigration(cluster, 0)
     await limit(target, 50_000_000)
-    expect([await ended, await cluster.keyTotal()]).toMatchObject([{ code: 1, stderr: STOPPED }, 340])
+    expect([await ended, await sizesOf(source, target)]).toMatchObject([{ code: 1, stderr: STOPPED }, [40, 0]])
+  })
+
+  itOn(['redis-8.8', 'valkey-9'], 'gets no atomic migration that the preflight has allowed: %s', async (kind) => {
+    const { cluster, target } = await threePrimaries(kind)
+    const [from, to] = await Promise.all(
+      cluster.nodes.slice(0, 2).map(({ port }) => TribNode.connect({ host: '127.0.0.1', port }, {})),
+    )
+    onTestFinished(() => [from, to].forEach((node) => node!.close()))
+    const move = { sourceId: cluster.ids[0]!, targetId: cluster.ids[1]!, slots: [0] }
+    const way = async (): Promise<string> => (await chooseWay(move, from!, to!, DEFAULT_MOVE_SETTINGS, new Map())).way
+    expect(await way()).not.toBe('keys')
+    await limit(target, 50_000_000)
+    expect(await way()).toBe('keys')
+  })
+
+  it('evicts nothing in a rollback that makes it a primary again', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-7.4')
+    await fillSlots(source, [0], 10)
+    await limit(source, 12_000_000)
+    expectSuccess(
+      await cluster.trib('reshard', cluster.address(2), '--to', cluster.ids[1]!, '--ranges', '0-5460', '--yes'),
+    )
+    await until('it is a replica', async () => (await source.text('info', 'replication')).includes('role:slave'))
+    forgetEnd(cluster, 'reshard')
+    await fillSlots(target, slotRun(1, 20), 100, 'v'.repeat(10_000))
+    expect([await cluster.trib('rollback', await unfinished(cluster)), await cluster.keyTotal()]).toMatchObject([
+      { code: 1, stderr: expect.stringContaining('would evict keys for the next ones') },
+      2010,
+    ])
   })
 })
 
