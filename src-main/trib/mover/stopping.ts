@@ -55,5 +55,6 @@ export function gravestFailure(failures: readonly unknown[]): unknown {
       'CANCELLED',
       grave.flatMap(({ parts }) => parts),
     )
-  return grave.find((failure) => !isStop(failure)) ?? grave[0] ?? failures[0]
+  const loss = grave.find((failure) => failure instanceof TribRefusal && failure.code === 'KEYS_MISSING')
+  return loss ?? grave.find((failure) => !isStop(failure)) ?? grave[0] ?? failures[0]
 }

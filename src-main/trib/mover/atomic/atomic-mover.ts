@@ -97,7 +97,6 @@ export class AtomicMover {
     for (const job of [...jobsWhere(true), ...jobsWhere(false)]) {
       if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()
       await refuseWithoutDisk(this.ends.target)
-      await this.refuseNewEviction()
       this.context.touch(job.slots)
       const refusal = await this.migrate(job)
       if (refusal !== undefined) return { refusal }
@@ -121,6 +120,7 @@ export class AtomicMover {
     const startedAt = performance.now()
     let saidAt = startedAt
     for (;;) {
+      await this.refuseNewEviction()
       const begun = await this.server.begin(this.ends, rangesOf(job.slots))
       if (!('refusal' in begun) || !isBusy(begun.refusal) || performance.now() - startedAt > TURN_MS) return begun
       if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()

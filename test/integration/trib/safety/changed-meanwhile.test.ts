@@ -141,11 +141,11 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a node that is set to evict',
   it('evicts nothing in a rollback that makes it a primary again', async () => {
     const { cluster, source, target } = await threePrimaries('redis-7.4')
     await fillSlots(source, [0], 10)
-    await limit(source, 12_000_000)
     expectSuccess(
       await cluster.trib('reshard', cluster.address(2), '--to', cluster.ids[1]!, '--ranges', '0-5460', '--yes'),
     )
     await until('it is a replica', async () => (await source.text('info', 'replication')).includes('role:slave'))
+    await limit(source, 12_000_000)
     forgetEnd(cluster, 'reshard')
     await fillSlots(target, slotRun(1, 20), 100, 'v'.repeat(10_000))
     expect([await cluster.trib('rollback', await unfinished(cluster)), await cluster.keyTotal()]).toMatchObject([

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type NumberedMove, runInLanes } from '../../../../src-main/trib/operation/move-lanes.ts'
+import { TribRefusal } from '../../../../src-main/trib/refusal.ts'
 
 /** Moves by their ends, as `a>b`. */
 function movesOf(...ends: string[]): NumberedMove[] {
@@ -66,5 +67,10 @@ describe('moves that run at the same time', () => {
     const { rounds, failure } = await together(movesOf('a>x', 'b>x', 'a>y'), 'a>x')
     expect(rounds).toEqual(['a>x b>x', 'b>x'])
     expect(failure).toEqual(new Error('a>x'))
+  })
+
+  it('report missing keys rather than an earlier failure', async () => {
+    const failures = [new TribRefusal('TARGET_REFUSES', ['full']), new TribRefusal('KEYS_MISSING', ['gone'])]
+    await expect(runInLanes(movesOf('a>x', 'b>x'), () => Promise.reject(failures.shift()!))).rejects.toThrow('gone')
   })
 })
