@@ -76,6 +76,11 @@ export class MoveMeter {
     this.keyCount += keys
   }
 
+  /** Work that was expected, and will be passed to `expect` again. */
+  postpone(slots: number, keys: number): void {
+    this.expect(-slots, -keys)
+  }
+
   /**
    * Waits until the throttle lets this many keys go, or until the signal stops the work.
    * @param measure is called if the memory guard needs the keys' sizes

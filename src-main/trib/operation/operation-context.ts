@@ -22,6 +22,8 @@ export interface MoveVerification {
   firstBatch(move: SlotMove): Promise<readonly number[]>
   /** Call it when slots have been handed over. @throws TribRefusal if keys of them are missing */
   afterBatch(move: SlotMove): Promise<void>
+  /** @throws TribRefusal if keys were found missing, also by another move */
+  refuseAfterLoss(): void
 }
 
 export interface OperationVerification extends MoveVerification {

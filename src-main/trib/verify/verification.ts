@@ -136,14 +136,18 @@ class Verification implements OperationVerification {
     return isDisturbed({ activity: Object.values(this.comparison.activity) })
   }
 
+  refuseAfterLoss(): void {
+    if (this.failure !== undefined) throw this.failure.refusal
+  }
+
   async firstBatch(move: SlotMove): Promise<readonly number[]> {
     const batch = await this.firstBatches.begin(move, this.comparison.before)
-    if (this.failure !== undefined) throw this.failure.refusal
+    this.refuseAfterLoss()
     return batch
   }
 
   async afterBatch({ targetId, slots }: SlotMove): Promise<void> {
-    if (this.failure !== undefined) throw this.failure.refusal
+    this.refuseAfterLoss()
     await this.firstBatches.check(slots, targetId, (compared) => this.refuseLoss(compared))
     if (this.scope.slots !== undefined || this.comparison.before.counts.length === 0) return
     this.movedSlots.set(targetId, [...(this.movedSlots.get(targetId) ?? []), ...slots])

@@ -94,12 +94,19 @@ export class AtomicMover {
         mostRanges,
       ),
     ]
-    for (const job of [...jobsWhere(true), ...jobsWhere(false)]) {
+    const jobs = [...jobsWhere(true), ...jobsWhere(false)]
+    for (const [i, job] of jobs.entries()) {
       if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()
       await refuseWithoutDisk(this.ends.target)
       this.context.touch(job.slots)
       const refusal = await this.migrate(job)
-      if (refusal !== undefined) return { refusal }
+      if (refusal === undefined) continue
+      const left = jobs.slice(i).flatMap((one) => one.counts)
+      this.context.meter.postpone(
+        left.length,
+        left.reduce((sum, count) => sum + count, 0),
+      )
+      return { refusal }
     }
     return 'moved'
   }
@@ -121,6 +128,7 @@ export class AtomicMover {
     let saidAt = startedAt
     for (;;) {
       await this.refuseNewEviction()
+      this.context.verification?.refuseAfterLoss()
       const begun = await this.server.begin(this.ends, rangesOf(job.slots))
       if (!('refusal' in begun) || !isBusy(begun.refusal) || performance.now() - startedAt > TURN_MS) return begun
       if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()

@@ -177,6 +177,29 @@ describe('a server that does not move slots', () => {
   })
 })
 
+it('slots that go key by key after all count once in the progress', async () => {
+  count({ 1: 5, 9: 2 })
+  source.when(MIGRATE, () => failed('ERR not now'))
+  const context = cluster.context()
+  expect(await move(context)).toEqual({ refusal: 'ERR not now' })
+  context.meter.expect(4, 7)
+  expect(context.meter.progress()).toMatchObject({ slotCount: 4, keyCount: 7 })
+})
+
+it('a migration that waits for its turn does not begin after another move has lost keys', async () => {
+  source.when(MIGRATE, () => failed(BUSY), Infinity)
+  const refuseAfterLoss = vi
+    .fn()
+    .mockReturnValueOnce(undefined)
+    .mockImplementation(() => {
+      throw new Error('keys are missing')
+    })
+  await expect(move(cluster.context({ verification: { firstBatch: () => [], refuseAfterLoss } }))).rejects.toThrow(
+    'keys are missing',
+  )
+  expect(begun()).toHaveLength(1)
+})
+
 describe('writes that a migration may drop', () => {
   const DROPPED = { command: 'MSETEX', isDropped: true }
   const UNPROVEN = { command: 'JSON.SET', isDropped: false }
@@ -186,7 +209,12 @@ describe('writes that a migration may drop', () => {
   function whileClientsSend(write: UnsafeWrite | undefined, migration?: 'atomic') {
     vi.spyOn(UnsafeWrites, 'watch').mockResolvedValue({ seen: async () => write })
     const doubts: string[] = []
-    const verification = { firstBatch: () => [], afterBatch: vi.fn(), doubtForGood: (text) => doubts.push(text) }
+    const verification = {
+      firstBatch: () => [],
+      afterBatch: vi.fn(),
+      refuseAfterLoss: vi.fn(),
+      doubtForGood: (text) => doubts.push(text),
+    }
     const context = cluster.context({ verification })
     return { doubts, moved: move({ ...context, settings: { ...context.settings, migration } }) }
   }
