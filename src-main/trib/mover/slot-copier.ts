@@ -104,8 +104,13 @@ export class SlotCopier {
     }
   }
 
+  /** A source that has been set to evict would do so for the values that wait to be read. */
+  private async evictsAtSource(): Promise<boolean> {
+    return (await this.context.meter.memoryGuard?.newEviction(this.ends.source.name)) !== undefined
+  }
+
   private async copySlot({ slot, keyCount }: SlotWithKeys, opened: Set<number>): Promise<void> {
-    if (isCrowded({ keyCount }) && this.hasCrowdedFailed) return
+    if ((isCrowded({ keyCount }) && this.hasCrowdedFailed) || (await this.evictsAtSource())) return
     await this.context.meter.admit(keyCount, this.context.signal, undefined, this.ends.target.name)
     if (this.context.signal?.aborted === true || this.context.meter.memoryGuard?.hasEvictingNode === true) return
     const outcome = await new SlotCopy(this.ends, slot).run(keyCount, this.reader)

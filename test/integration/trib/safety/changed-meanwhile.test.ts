@@ -95,6 +95,18 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a node that is set to evict',
     expect(await sizesOf(source, target)).toEqual([0, 40_000])
   })
 
+  it('gives its keys by MIGRATE from then on, which needs no room for replies', async () => {
+    const { cluster, source, target } = await threePrimaries('redis-7.4')
+    await fillSlots(source, slotRun(0, 40), 1000)
+    const { ended } = await startMove(cluster, '0-39', '--throttle', '10000')
+    await until('keys arrive', async () => (await sizesOf(target))[0]! > 2000)
+    expect(await source.text('info', 'commandstats')).not.toMatch(/cmdstat_migrate:calls=\d\d/)
+    await limit(source, 50_000_000)
+    expectSuccess(await ended)
+    expect(await source.text('info', 'commandstats')).toMatch(/cmdstat_migrate:calls=\d\d/)
+    expect(await sizesOf(source, target)).toEqual([0, 40_000])
+  })
+
   it('is named with all that it has evicted', async () => {
     const { cluster, source, target } = await threePrimaries('redis-7.4')
     await fillSlots(source, slotRun(0, 40), 1000, 'v'.repeat(300))
