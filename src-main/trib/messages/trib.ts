@@ -60,6 +60,10 @@ export const tribMessages = defineMessages('trib', {
   ],
   plainServer: 'a server without cluster mode',
   logNotWritable: (reason: string) => `The log of this operation cannot be written: ${reason}`,
+  foreignSuccessor: (node: string, successor: string) => [
+    `[ERR] Node ${node} has been replaced by ${successor}, which was not its replica when this move was planned. Its keys can't be verified.`,
+    `      Fail back first: slotscope trib failover ${node}`,
+  ],
   noSuccessorYet: (node: string) => `${node} does not answer, and no replica has taken its place yet.`,
   beingRolledBack: (operationId: string) =>
     `[ERR] Operation ${operationId} is being rolled back: slotscope trib rollback ${operationId}`,

@@ -1,6 +1,8 @@
 import { slotsOf } from '../../shared/slots.ts'
 import { tribMessages } from '../messages/trib.ts'
 import type { MoveSlotsStep } from '../plan/step.ts'
+import { TribRefusal } from '../refusal.ts'
+import { unlessGone } from '../verify/holders.ts'
 import type { OperationContext } from './operation-context.ts'
 import { waitFor } from './wait-joined.ts'
 
@@ -53,6 +55,27 @@ export async function presentEnds(step: MoveSlotsStep, context: Nodes): Promise<
     sourceId: (sourceId === targetId && (await successorOfSource(step, targetId, context))) || sourceId,
     targetId,
   }
+}
+
+/**
+ * The verification and the watch for eviction know the shards as they were planned. They would not see a successor that has joined since.
+ * @throws TribRefusal
+ */
+export async function refuseForeignSuccessors(planned: Ends, present: Ends, context: Nodes): Promise<void> {
+  for (const end of ['targetId', 'sourceId'] as const)
+    if (!(await isKnownSuccessor(planned[end], present[end], context)))
+      throw new TribRefusal('MOVE_FAILED', [
+        tribMessages.foreignSuccessor(context.nodes.nameOf(planned[end]), context.nodes.nameOf(present[end])),
+      ])
+}
+
+async function isKnownSuccessor(nodeId: string, presentId: string, context: Nodes): Promise<boolean> {
+  const planned = context.nodes.members.find((member) => member.nodeId === presentId)
+  if (planned === undefined) return presentId === nodeId
+  const { primaryId = nodeId } = planned
+  if (primaryId === nodeId) return true
+  // A primary that has given away its last slot may follow the successor of another.
+  return ((await unlessGone(() => primaryOf(primaryId, context))) ?? presentId) === presentId
 }
 
 /** A source that returns after a failover may follow the target, as on Valkey, although its replica still has slots to give. */

@@ -5,7 +5,7 @@ import { whyAskedForKeys } from '../mover/move-way.ts'
 import { waitForTrim, type Waiting } from '../node-keys.ts'
 import type { JournalState } from '../operation/journal-record.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
-import { hasJoinedOtherShard, presentPrimary } from '../operation/present-primary.ts'
+import { hasJoinedOtherShard, presentPrimary, refuseForeignSuccessors } from '../operation/present-primary.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { OperationPlan, PlannedNode } from '../plan/operation-plan.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
@@ -65,13 +65,11 @@ export async function preflightOperation(
     await refuseServingPrimary(node, context.access)
     await refuseWorseCopy(node, context.access, first)
   }
+  const due = direction === 'back' ? left.steps.filter((step) => past?.begun.has(plan.steps.indexOf(step))) : left.steps
+  for (const step of due)
+    if (step.do === 'move-slots') await refuseForeignSuccessors(step, leadersOf(step, members), context)
   await refuseEndangeredCopies(left, members, past === undefined)
-  refuseChangedSlots(
-    plan,
-    direction === 'back' ? left.steps.filter((step) => past?.begun.has(plan.steps.indexOf(step))) : left.steps,
-    direction,
-    members,
-  )
+  refuseChangedSlots(plan, due, direction, members)
   if (plan.kind === 'fix') return preflightRepair(plan.steps, direction, members)
   const joining = new Set(plan.steps.flatMap((step) => (step.do === 'copy-functions' ? [step.targetId] : [])))
   const moves: ComingMove[] = []
@@ -174,6 +172,16 @@ export function receiversOf({ steps, nodes }: OperationPlan, direction: 'forward
   })
   // Their replicas get the keys in their place after a failover.
   return nodes.filter(({ nodeId, primaryId = nodeId }) => receivers.includes(primaryId)).map(({ nodeId }) => nodeId)
+}
+
+/** The ends of a move, or the primaries that they follow by now. */
+function leadersOf(
+  { sourceId, targetId }: MoveSlotsStep,
+  members: readonly Holder[],
+): Pick<MoveSlotsStep, 'sourceId' | 'targetId'> {
+  const leaderOf = (nodeId: string): string =>
+    members.find(({ myself }) => myself.nodeId === nodeId)?.myself.primaryId ?? nodeId
+  return { sourceId: leaderOf(sourceId), targetId: leaderOf(targetId) }
 }
 
 function isBehind(index: number, direction: 'forward' | 'back', past: JournalState | undefined): boolean {

@@ -1,4 +1,4 @@
-import { settleLeftMigrations } from '../mover/atomic/left-migrations.ts'
+import { cancelLeftMigrations } from '../mover/atomic/left-migrations.ts'
 import { dropLeftCopies, reopenAtSuccessor } from '../mover/copies.ts'
 import { followSources } from '../mover/follow-source.ts'
 import { nameOwner } from '../mover/hearing.ts'
@@ -9,7 +9,13 @@ import { failAfterSplits, type SplitKeys } from '../mover/split-keys.ts'
 import { turnRound } from '../mover/turn-round.ts'
 import { waitUntilReady } from '../mover/wait-until-ready.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
-import { type Ends, hasJoinedOtherShard, presentEnds, presentPrimary } from '../operation/present-primary.ts'
+import {
+  type Ends,
+  hasJoinedOtherShard,
+  presentEnds,
+  presentPrimary,
+  refuseForeignSuccessors,
+} from '../operation/present-primary.ts'
 import { rangesOf, slotsOf, rangesText } from '../../shared/slots.ts'
 import { stepMessages } from '../messages/step.ts'
 import { tribMessages } from '../messages/trib.ts'
@@ -23,10 +29,11 @@ import { returnReplicas } from './membership.ts'
 export const moveSlots: StepSpec<MoveSlotsStep> = {
   async perform(step, context) {
     const ends = await presentEnds(step, context)
+    await refuseForeignSuccessors(step, ends, context)
     // A source that gave away its last slot has become a replica of the target.
     if (ends.sourceId === ends.targetId) return
     const slots = slotsOf(step.ranges)
-    await settleLeftMigrations('finish', ends, context)
+    await cancelLeftMigrations(ends, context)
     await failAfterSplits(await clearKeys(step, ends, context), () => moveThem({ ...ends, slots }, context))
   },
 
@@ -59,6 +66,7 @@ export const moveSlots: StepSpec<MoveSlotsStep> = {
     const touched = slotsOf(context.touched)
     if (touched.length === 0) return
     const present = await presentEnds(step, context)
+    await refuseForeignSuccessors(step, present, context)
     // An earlier rollback has taken its last slot.
     if (await hasJoinedOtherShard(step.targetId, context))
       return doubtSlotsElsewhere(touched, { sourceId: present.sourceId, targetId: step.targetId }, context)
@@ -90,8 +98,8 @@ async function doubtSlotsElsewhere(
 /** Ends the migrations, and clears the copies, that an earlier process has left. That may have been a rollback, which moves the other way. */
 async function clearMoves(planned: Ends, ends: Ends, context: StepContext): Promise<SplitKeys[]> {
   const back = { sourceId: ends.targetId, targetId: ends.sourceId }
-  await settleLeftMigrations('cancel', ends, context)
-  await settleLeftMigrations('cancel', back, context)
+  await cancelLeftMigrations(ends, context)
+  await cancelLeftMigrations(back, context)
   await followSources(back.targetId, context)
   const splits = await clearKeys(planned, ends, context)
   return ends.targetId === planned.targetId ? splits : [...splits, ...(await reopenAtSuccessor(back, context))]

@@ -37,6 +37,8 @@ export const tribZh: Translations['trib'] = {
     `节点 ${nodeId} 已不在 ${address}，现在该地址上是 ${other}。请重新制定计划。修复集群可关闭遗留的槽。`,
   plainServer: '一个未启用集群模式的服务器',
   logNotWritable: (reason) => `无法写入此操作的日志：${reason}`,
+  foreignSuccessor: (node, successor) =>
+    `${node} 已被 ${successor} 接替，而制定迁移计划时后者还不是它的副本，因此无法验证键。请先故障转移回 ${node}。`,
   noSuccessorYet: (node) => `${node} 没有响应，也还没有副本接替它。`,
   beingRolledBack: (operationId) => `操作 ${operationId} 正在回滚。`,
   alreadyEnded: (operationId, isDone) => `操作 ${operationId} 已结束：它已${isDone ? '执行完毕' : '回滚'}。`,

@@ -137,6 +137,24 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a node that is set to evict',
     expect([await ended, await sizesOf(source, target)]).toMatchObject([{ code: 1, stderr: STOPPED }, [40, 0]])
   })
 
+  itOn(
+    ['redis-8.8', 'valkey-9'],
+    'does not get the rest of a migration that a killed process has left: %s',
+    async (kind) => {
+      const { cluster, source, target } = await threePrimaries(kind)
+      const { ended, child } = await slowMigration(cluster, 0)
+      child.kill('SIGKILL')
+      await ended
+      await limit(target, 50_000_000)
+      await source.call('config', 'set', 'rdb-key-save-delay', 0)
+      expect(await cluster.trib('resume', await unfinished(cluster))).toMatchObject({
+        code: 0,
+        stdout: expect.stringMatching(/cancell?ed/),
+      })
+      expect(await sizesOf(source, target)).toEqual([0, 40])
+    },
+  )
+
   itOn(['redis-8.8', 'valkey-9'], 'gets no atomic migration that the preflight has allowed: %s', async (kind) => {
     const { cluster, target } = await threePrimaries(kind)
     const [from, to] = await Promise.all(
@@ -164,6 +182,43 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a node that is set to evict',
       { code: 1, stderr: expect.stringContaining('would evict keys for the next ones') },
       2010,
     ])
+  })
+})
+
+describe.skipIf(isKindMissing('redis-7.4', WHAT))('a target that fails over to a replica', () => {
+  it.each(['of another shard', 'that was added later'])('%s must fail back before a resume', async (origin) => {
+    const { cluster, source, target } = await threePrimaries('redis-7.4', 1, ['--repl-diskless-sync-delay', '0'])
+    const addReplica = (at: number) =>
+      cluster.trib(
+        'add-node',
+        cluster.address(3),
+        cluster.address(0),
+        '--replica',
+        '--master-id',
+        cluster.ids[at]!,
+        '--yes',
+      )
+    if (origin === 'of another shard') expectSuccess(await addReplica(2))
+    await fillSlots(source, slotRun(0, 40), 100)
+    const { ended, child } = await startMove(cluster, '0-39', '--throttle', '500')
+    await until('keys arrive', async () => (await sizesOf(target))[0]! > 0)
+    child.kill('SIGINT')
+    await ended
+    const operation = await unfinished(cluster)
+    expectSuccess(
+      await (origin === 'of another shard'
+        ? cluster.trib('replicate', cluster.address(0), cluster.ids[3]!, cluster.ids[1]!, '--yes')
+        : addReplica(1)),
+    )
+    expectSuccess(await cluster.trib('failover', cluster.address(3), '--yes'))
+    for (const verb of ['resume', 'rollback'])
+      expect(await cluster.trib(verb, operation)).toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining(`slotscope trib failover ${cluster.address(1)}`),
+      })
+    expectSuccess(await cluster.trib('failover', cluster.address(1), '--yes'))
+    expectSuccess(await cluster.trib('resume', operation, '--throttle', '100000'))
+    expect(await sizesOf(source, target)).toEqual([0, 4000])
   })
 })
 

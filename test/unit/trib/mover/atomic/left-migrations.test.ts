@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { settleLeftMigrations } from '../../../../../src-main/trib/mover/atomic/left-migrations.ts'
+import { cancelLeftMigrations } from '../../../../../src-main/trib/mover/atomic/left-migrations.ts'
 import type { StepContext } from '../../../../../src-main/trib/operation/operation-context.ts'
 import { DataCluster } from '../data/data-cluster.ts'
 import type { DataServer } from '../data/data-server.ts'
@@ -22,7 +22,7 @@ beforeEach(() => {
 })
 
 /** Both ends offer one dialect, and a migration goes on whenever somebody asks. */
-function serve(dialect: 'valkey' | 'redis'): void {
+function serve(dialect: 'valkey' | 'redis', cancels = true): void {
   const server = dialect === 'valkey' ? source : target
   for (const one of [source, target])
     one.when(
@@ -49,31 +49,31 @@ function serve(dialect: 'valkey' | 'redis'): void {
     /CANCEL/,
     () =>
       void left
-        .filter(({ state }) => state === 'running')
+        .filter(({ state }) => cancels && state === 'running')
         .forEach((one) => (one.state = dialect === 'valkey' ? 'cancelled' : 'canceled')),
   )
 }
 
-const settle = (how: 'finish' | 'cancel', touched = TOUCHED): Promise<void> =>
-  settleLeftMigrations(how, { sourceId: source.nodeId, targetId: target.nodeId }, cluster.context({ touched }))
+const settle = (touched = TOUCHED): Promise<void> =>
+  cancelLeftMigrations({ sourceId: source.nodeId, targetId: target.nodeId }, cluster.context({ touched }))
 const told = (): string[] => cluster.events.flatMap((event) => (event.kind === 'migration' ? [event.state] : []))
 
 describe.each([
   ['valkey', 'success', 'cancelled'],
   ['redis', 'completed', 'canceled'],
 ] as const)('a migration that an earlier process began, by the word of %s', (dialect, done, ended) => {
-  it('is waited for', async () => {
+  it('is waited for if it is too late to cancel it', async () => {
     left = [{ name: 'left', slots: '5-9', state: 'running' }]
-    serve(dialect)
-    await settle('finish')
+    serve(dialect, false)
+    await settle()
     expect(left[0]!.state).toBe(done)
     expect(told()).toEqual(['running', done])
   })
 
-  it('or ended', async () => {
+  it('is cancelled', async () => {
     left = [{ name: 'left', slots: '5-9', state: 'running' }]
     serve(dialect)
-    await settle('cancel')
+    await settle()
     expect(left[0]!.state).toBe(ended)
     expect(told()).toEqual([ended])
   })
@@ -84,7 +84,7 @@ describe.each([
       { name: 'other', slots: '6-9', state: 'running' },
     ]
     serve(dialect)
-    await settle('cancel')
+    await settle()
     expect(left.map(({ state }) => state)).toEqual([done, 'running'])
     expect(told()).toEqual([])
   })
@@ -94,12 +94,12 @@ it('a source is not asked for migrations that its target does not offer', async 
   target.when(/^COMMAND INFO/, () => '*2\r\n*-1\r\n*-1\r\n')
   left = [{ name: 'left', slots: '5-9', state: 'running' }]
   serve('valkey')
-  await settle('cancel')
+  await settle()
   expect(told()).toEqual([])
 })
 
 it('nobody is asked where no slot was touched', async () => {
   for (const server of [source, target]) server.when(/./, () => failed('ERR nobody should ask'))
-  await settle('finish', [])
+  await settle([])
   expect([...source.heard, ...target.heard]).toEqual([])
 })
