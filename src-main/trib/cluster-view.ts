@@ -107,7 +107,8 @@ async function loadSeed(
   }
 }
 
-async function loadOther(
+/** Asks the node of a line of CLUSTER NODES, unless its flags say that it won't answer. The caller closes the connection. */
+export async function loadOther(
   line: ClusterNodeLine,
   seed: NodeAddress,
   access: NodeAccess,

@@ -34,6 +34,11 @@ export class NodePool {
     this.onSent = onSent
   }
 
+  /** For a node that the plan does not name. */
+  add(node: PlannedNode): void {
+    this.planned.set(node.nodeId, node)
+  }
+
   /** From now on, new connections are named after the operation. */
   setMark(operationId: string): void {
     this.mark = operationId

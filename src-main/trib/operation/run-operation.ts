@@ -31,6 +31,7 @@ import { Executor } from './executor.ts'
 import type { JournalPlace } from './data-folder.ts'
 import { findJournal, folderOfJournal, Journal, listAllJournals, newOperationId, failedRecord } from './journal.ts'
 import type { JournalState } from './journal-record.ts'
+import { addLateReplicas } from './late-replicas.ts'
 import { NodePool } from './node-pool.ts'
 import { checkSourceWay } from '../import/source-way.ts'
 import { lockNodes } from './node-locks.ts'
@@ -374,6 +375,7 @@ async function withCluster(
       electableIds: plan.electableIds,
       asideFolder: join(folderOfJournal(request, operationId), 'aside', operationId),
     }
+    await addLateReplicas(plan.steps, context)
     // Nodes that have lost each other cannot agree on an epoch before they meet.
     if (plan.steps[0]?.do !== 'rejoin') await settleEpochs(context)
     await act(context).finally(() => allowIfSynced(context).then(() => settle(context)))

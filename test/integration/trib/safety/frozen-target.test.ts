@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { freePorts } from '../../../tools/support/free-ports.ts'
@@ -14,9 +15,10 @@ const KEY_COUNT = 12_000
 const has = (kind: RealKind): boolean => !isKindMissing(kind, 'a target that hangs until it is replaced')
 
 /** The source may be blocked, so two other primaries must be left to vote. */
-async function fivePrimaries(kind: RealKind) {
+async function fivePrimaries(kind: RealKind, beforeReplica?: (cluster: TribCluster) => Promise<void>) {
   const cluster = await TribCluster.start(kind, { primaries: 5, spare: 1 })
   onTestFinished(() => cluster.stop())
+  await beforeReplica?.(cluster)
   expectSuccess(
     await cluster.trib(
       'add-node',
@@ -78,6 +80,35 @@ describe('a target that wakes up after its replica has replaced it', () => {
     await replaceMeanwhile(target, replica)
     await resumed(cluster, (await moving).stderr)
     expect(await sizesOf(cluster.nodes[0]!, replica)).toEqual([0, KEY_COUNT])
+  })
+
+  it.skipIf(!has('redis-7.4'))('costs no key of a move that was planned before that replica joined', async () => {
+    const planOf = ({ journalFolder }: TribCluster): string => join(journalFolder, 'plan.json')
+    const { cluster, target, replica } = await fivePrimaries('redis-7.4', async (early) => {
+      await writeMixed(early.nodes[0]!, namesIn(1000, KEY_COUNT))
+      const move = ['--to', early.ids[1]!, '--ranges', '0-999']
+      expectSuccess(await early.trib('reshard', early.address(2), ...move, '--dry-run', '--plan-out', planOf(early)))
+    })
+    const moving = cluster.trib(
+      'reshard',
+      cluster.address(2),
+      '--plan',
+      planOf(cluster),
+      '--yes',
+      '--throttle',
+      '4000',
+      '--pipeline',
+      '100',
+    )
+    await replaceMeanwhile(target, replica)
+    const { stderr } = await moving
+    await until(
+      'the old target is a replica',
+      async () => (await target.text('info', 'replication')).includes('master_link_status:up'),
+      30_000,
+    )
+    const names = await Promise.all([cluster.nodes[0]!, replica].map((node) => node.call('keys', '*')))
+    expect([stderr, new Set(names.flat()).size]).toEqual([expect.stringContaining('[ERR]'), KEY_COUNT])
   })
 
   it.skipIf(!has('redis-7.4'))('costs no key of an import', async () => {
