@@ -346,12 +346,8 @@ async function withCluster(
   const nodes = new NodePool(plan.nodes, request, (node, commands) => log.sent(node.name, commands))
   const meter = new MoveMeter(onEvent, request.throttle ?? { keysPerSecond: settings.keysPerSecond })
   const arriving = new ArrivingKeys(nodes, meter, onEvent)
-  const unlock = lockNodes(
-    request.journalFolder,
-    plan.nodes.map(({ nodeId }) => nodeId),
-    operationId,
-    request.formerJournalFolder,
-  )
+  const nodeIds = plan.nodes.map(({ nodeId }) => nodeId)
+  const unlock = lockNodes(request.journalFolder, nodeIds, operationId, request.formerJournalFolder)
   try {
     await markPrimaries(nodes, plan, operationId, onEvent)
     const hear = (event: TribEvent): void => {

@@ -1,9 +1,11 @@
 import type { StepContext } from '../../operation/operation-context.ts'
 import { slotsOf } from '../../../shared/slots.ts'
+import type { TribNode } from '../../trib-node.ts'
 import type { AtomicServer, MigrationEnds } from './atomic-server.ts'
 import { followMigration } from './atomic-mover.ts'
 import { cancelDeadExports } from './dead-exports.ts'
 import { ATOMIC_SERVERS, offeredDialects } from './offered-dialect.ts'
+import { lostWritesText, UnsafeWrites } from './unsafe-writes.ts'
 
 /**
  * Servers carry on with a migration even if the process that started it is gone. Cancels the migrations between two nodes that an
@@ -25,11 +27,17 @@ export async function cancelLeftMigrations(
 
 async function cancel(server: AtomicServer, ends: MigrationEnds, context: StepContext): Promise<void> {
   const touched = new Set(slotsOf(context.touched))
-  const left = (await server.reports(ends)).filter(
-    ({ outcome, ranges }) => outcome === 'running' && slotsOf(ranges).some((slot) => touched.has(slot)),
-  )
-  for (const { name } of left) {
+  const left = (await server.reports(ends)).filter(({ ranges }) => slotsOf(ranges).some((slot) => touched.has(slot)))
+  let hasMoved = left.some(({ outcome }) => outcome === 'success')
+  for (const { name } of left.filter(({ outcome }) => outcome === 'running')) {
     await server.cancel(ends, name)
-    await followMigration(server, ends, name, context)
+    if ((await followMigration(server, ends, name, context)).outcome === 'success') hasMoved = true
   }
+  if (hasMoved) await doubtDroppedWrites(ends.source, context)
+}
+
+/** No migration begins at a source that has ever got such a write, so it came while one ran, or afterwards. */
+async function doubtDroppedWrites(source: TribNode, { verification }: StepContext): Promise<void> {
+  const write = await UnsafeWrites.ever(source)
+  if (write?.isDropped === true) verification?.doubtForGood(lostWritesText(source, write))
 }

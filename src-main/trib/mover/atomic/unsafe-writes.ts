@@ -49,6 +49,11 @@ export class UnsafeWrites {
     return writes
   }
 
+  /** The worst that clients have sent since the server's start. */
+  static ever(source: TribNode): Promise<UnsafeWrite | undefined> {
+    return new UnsafeWrites(source).seen()
+  }
+
   /** One that clients keep sending. Takes a second if they ever have. @throws ConnectFailure */
   static async running(source: TribNode): Promise<UnsafeWrite | undefined> {
     const writes = await UnsafeWrites.watch(source)

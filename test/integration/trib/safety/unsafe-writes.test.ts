@@ -7,9 +7,10 @@ import { TribNode } from '../../../../src-main/trib/trib-node.ts'
 import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { variants } from '../../../tools/support/tier.ts'
+import { until } from '../../../tools/support/until.ts'
 import { describeOn } from '../on-kinds.ts'
 import { threePrimaries } from './filled-cluster.ts'
-import { fillSlots, slowMigration } from './move-lab.ts'
+import { fillSlots, slowMigration, unfinished } from './move-lab.ts'
 import { WRITE_CASES } from './write-cases.ts'
 
 /** That of the tag `{user1000}`. It is at the first node. */
@@ -146,6 +147,29 @@ describeOn(NEWEST, 'scripts at %s', (kind) => {
       expect.stringContaining('Clients send EVAL'),
       expect.stringContaining('"way":"atomic"'),
     ])
+  })
+})
+
+describeOn(NEWEST, 'MSETEX at %s, after trib was killed in an atomic migration,', (kind) => {
+  async function killedAndWritten() {
+    const lab = await threePrimaries(kind)
+    const { ended, child } = await slowMigration(lab.cluster, SLOT)
+    child.kill('SIGKILL')
+    await ended
+    await lab.source.call('msetex', 1, '{user1000}late', 'value')
+    return { ...lab, resume: async () => lab.cluster.trib('resume', await unfinished(lab.cluster)) }
+  }
+
+  it('is kept if a resume comes in time', async () => {
+    const { source, target, resume } = await killedAndWritten()
+    await source.call('config', 'set', 'rdb-key-save-delay', 0)
+    expect([(await resume()).code, await target.call('get', '{user1000}late')]).toEqual([0, 'value'])
+  })
+
+  it('is warned of if the migration has ended', async () => {
+    const { source, resume } = await killedAndWritten()
+    await until('the source has given its keys away', async () => (await source.call('dbsize')) === 0, 30_000)
+    expect((await resume()).stdout).toMatch(/Clients sent MSETEX.*Not fully verified/s)
   })
 })
 
