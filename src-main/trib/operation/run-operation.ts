@@ -78,7 +78,7 @@ export async function runOperation(plan: OperationPlan, request: RunRequest): Pr
     const stoppedImportIds = stoppedImportsOf(plan, () => listAllJournals(request))
     // Its warnings were shown with the plan.
     const { keyByKey } = await preflightOperation(plan, 'forward', context)
-    context.meter.memoryGuard = await RoomWatch.over(receiversOf(plan, 'forward'), context)
+    await watchRoom(plan, 'forward', context)
     await verifying(
       {
         plan,
@@ -140,7 +140,7 @@ export async function resumeOperation(operationId: string, request: RunRequest):
       const laterImports = laterImportsOf(past, () => listAllJournals(request), request.journalFolder)
       if (past.isRollingBack) await refuseHalfUndone(past, context)
       const found = await noting(folder, operationId, () => preflightResume(past, context))
-      context.meter.memoryGuard = await RoomWatch.over(receiversOf(header.plan, 'forward'), context)
+      await watchRoom(header.plan, 'forward', context)
       await verifying(
         {
           plan: header.plan,
@@ -191,7 +191,7 @@ export async function rollBackOperation(operationId: string, request: RunRequest
       const { keyByKey } = await noting(folder, operationId, () =>
         preflightOperation(header.plan, 'back', context, past),
       )
-      context.meter.memoryGuard = await RoomWatch.over(receiversOf(header.plan, 'back'), context)
+      await watchRoom(header.plan, 'back', context)
       // Missing keys are no reason to stay: a rollback may be the first step to bring them back.
       await verifying(
         { plan: header.plan, operationId, folder, acceptsMissingKeys: true },
@@ -236,6 +236,15 @@ export async function dropCopiesOf(
     })
   })
   return splits
+}
+
+/** The pool has the replicas that have joined since the plan was made, too. */
+async function watchRoom(
+  { steps }: OperationPlan,
+  direction: 'forward' | 'back',
+  context: OperationContext,
+): Promise<void> {
+  context.meter.memoryGuard = await RoomWatch.over(receiversOf(steps, context.nodes.members, direction), context)
 }
 
 /** A refusal of moves stops the next of them and not the resume, which first has to bring the keys of half-moved slots within the clients' reach. */

@@ -161,7 +161,11 @@ async function waitForImports(target: TribNode, context: OperationContext): Prom
 }
 
 /** The nodes that need room in an operation, or in its rollback. */
-export function receiversOf({ steps, nodes }: OperationPlan, direction: 'forward' | 'back'): string[] {
+export function receiversOf(
+  steps: OperationPlan['steps'],
+  nodes: readonly PlannedNode[],
+  direction: 'forward' | 'back',
+): string[] {
   const primaryIds = nodes.filter(({ role }) => role === 'primary').map(({ nodeId }) => nodeId)
   const receivers = steps.flatMap((step) => {
     // A rollback first moves half-moved slots on, and a source needs room for its replies if slots are copied.
