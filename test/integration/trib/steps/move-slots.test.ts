@@ -364,10 +364,10 @@ describe('slots that servers move as a whole', () => {
   }
   const byKeys = () => ({ ...again(), settings: { ...again().settings, migration: 'keys' as const } })
 
-  it('arrive though the process is gone that began it: the next one waits for them', async () => {
-    telling(source, target, 'snapshotting', 'snapshotting', 'snapshotting', 'success')
+  it('arrive though the process is gone that began it: the next one cancels its migration first', async () => {
+    telling(source, target, 'snapshotting', 'snapshotting', 'cancelled')
     await performStep(step, byKeys())
-    expect(source.heard).not.toContain('cancelled')
+    expect(source.heard[0]).toBe('cancelled')
     expect(slots()).toEqual([[2], [0, 1, 3, 4, 5]])
   })
 
