@@ -1,4 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises'
+import { withTimeout } from '../../shared/timeout.ts'
 import { roleOf } from '../import/source-role.ts'
 import { LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
@@ -52,7 +52,7 @@ export class LimitWatch {
     const some = this.watched.filter(({ nodeId }) => receiver === undefined || this.nodes.nameOf(nodeId) === receiver)
     const pauseMs = LOOK_EVERY_MS + MORE_MS_PER_NODE * (some.length - 1)
     const looks = some.filter(({ dueAtMs }) => dueAtMs <= performance.now()).map((one) => this.look(one, pauseMs))
-    if (looks.length > 0) await Promise.race([Promise.all(looks), delay(WAIT_MS, undefined, { ref: false })])
+    if (looks.length > 0) await withTimeout(Promise.all(looks), WAIT_MS)
     return some.flatMap(({ nodeId, policy, isNewSetting }) =>
       policy === undefined ? [] : [{ nodeId, policy, isNewSetting }],
     )

@@ -29,7 +29,7 @@ const MAX_LAGGING_ENTRIES = 10_000
  * @throws ConnectFailure
  */
 export async function lackOfEntries(replica: TribNode, primary: TribNode): Promise<TribRefusal | undefined> {
-  let keys = (await idempotentStreams(primary)) ?? []
+  let { keys } = await idempotentStreams(primary)
   for (let look = 0; look < LOOKS && keys.length > 0; look++) {
     if (look > 0) await delay(POLL_MS)
     const [, ...infos] = await replica.sendAll([
@@ -46,10 +46,10 @@ export async function lackOfEntries(replica: TribNode, primary: TribNode): Promi
   ])
 }
 
-/** False if `lackOfEntries` is blind for this user. @throws ConnectFailure */
+/** False if this user lacks a right that `lackOfEntries` needs. @throws ConnectFailure */
 export async function mayCompareEntries(primary: TribNode): Promise<boolean> {
-  const keys = await idempotentStreams(primary)
-  if (keys === undefined || keys.length === 0) return keys !== undefined
+  const { keys, isRefused } = await idempotentStreams(primary)
+  if (isRefused || keys.length === 0) return !isRefused
   return !(await primary.sendAll([['READONLY'], ['XRANGE', keys[0]!, '+', '-'], ['READWRITE']])).some(isForbidden)
 }
 
@@ -70,13 +70,14 @@ async function isLacking(held: RespValue, primary: TribNode, key: Bytes): Promis
   )
 }
 
-/** No counter shows a command's options, so the streams are asked. Undefined if this user may not ask. */
-async function idempotentStreams(node: TribNode): Promise<Bytes[] | undefined> {
-  if (((await serverFacts(node)).redisVersion ?? 0) < IDMP_SINCE || (await countCalls(node, 'xadd')) === 0) return []
+/** No counter shows a command's options, so the streams are asked. `isRefused`: this user may not ask about all of them. */
+async function idempotentStreams(node: TribNode): Promise<{ keys: Bytes[]; isRefused: boolean }> {
+  if (((await serverFacts(node)).redisVersion ?? 0) < IDMP_SINCE || (await countCalls(node, 'xadd')) === 0)
+    return { keys: [], isRefused: false }
   const keys = await someStreams(node)
-  if (keys === undefined || keys.length === 0) return keys
-  const infos = await node.sendAll(keys.map((key) => ['XINFO', 'STREAM', key]))
-  return infos.some(isForbidden) ? undefined : keys.filter((_, i) => numberIn(infos[i]!, 'iids-added') > 0)
+  if (keys === undefined) return { keys: [], isRefused: true }
+  const infos = keys.length === 0 ? [] : await node.sendAll(keys.map((key) => ['XINFO', 'STREAM', key]))
+  return { keys: keys.filter((_, i) => numberIn(infos[i]!, 'iids-added') > 0), isRefused: infos.some(isForbidden) }
 }
 
 /**

@@ -149,8 +149,15 @@ it.skipIf(isKindMissing('redis-8.8', 'idempotent streams'))(
     await replica.call('readonly')
     expect([await source.call('xlen', '{b}'), await replica.call('xlen', '{b}')]).toEqual([5, 4])
     expect(await failOver()).toMatchObject({ code: 1, stderr: expect.stringContaining('lacks entries of stream') })
+    // A stream that the user may not read must not end the check of the others.
+    await source.call('xadd', 'hidden{b}', '*', 'field', 'value')
+    for (const node of [source, replica]) await node.call('acl', 'setuser', 'default', 'resetkeys', '~{b}')
+    expect(await failOver('--dry-run')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('lacks entries of stream'),
+    })
     for (const command of ['scan', 'xinfo', 'xrange', 'readonly', 'info']) {
-      for (const node of [source, replica]) await node.call('acl', 'setuser', 'default', '+@all', `-${command}`)
+      for (const node of [source, replica]) await node.call('acl', 'setuser', 'default', '~*', '+@all', `-${command}`)
       const { stdout, stderr } = await failOver('--dry-run')
       expect(stdout + stderr).toMatch(new RegExp(`may not check .* a failover then loses .*${command}`, 'i'))
     }
