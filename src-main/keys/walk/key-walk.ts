@@ -139,7 +139,7 @@ export class KeyWalk {
 
   /** @returns undefined if the walk was stopped or the shard has failed */
   async #nextKeys(lane: Lane): Promise<Bytes[] | undefined> {
-    let giveUpAtMs: number | undefined
+    let failedAtMs: number | undefined
     while (!this.#isOver) {
       try {
         const primary = this.#primaryOf(lane)
@@ -148,7 +148,9 @@ export class KeyWalk {
         return await lane.scan!.next()
       } catch (error) {
         if (!(error instanceof ConnectFailure || error instanceof ScanRefusal)) throw error
-        giveUpAtMs ??= performance.now() + this.#retryTimeoutMs(lane.node)
+        failedAtMs ??= performance.now()
+        // Asked anew each time, since only a later snapshot may show the replica.
+        const giveUpAtMs = failedAtMs + this.#retryTimeoutMs(lane.node)
         lane.failure = error.text
         lane.state = mayRetry(error) && performance.now() < giveUpAtMs ? 'waiting' : 'failed'
         if (lane.state === 'failed') return undefined

@@ -19,6 +19,8 @@ import { isKindMissing } from '../../tools/support/server-kinds.ts'
 import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { anyBytes } from '../../tools/support/words.ts'
+import { joinAsReplica } from '../trib/safety/move-lab.ts'
+import { TribCluster } from '../trib/trib-cluster.ts'
 
 const numbered = (count: number, name: (at: number) => string): string[] =>
   Array.from({ length: count }, (_, at) => name(at))
@@ -40,10 +42,17 @@ const statesOf = (search: KeySearch): string[] =>
     .progress!.shards.map(({ state }) => state)
     .sort()
 
-async function reachAt({ port }: TestNode, credentials?: Credentials): Promise<ClusterConnections> {
+async function reachAt({ port }: TestNode, credentials?: Credentials, pace = {}): Promise<ClusterConnections> {
   const seed = { host: '127.0.0.1', port }
   const path = new NetworkPath({ seeds: [seed] })
-  const watch = new TopologyWatch({ seed, path, credentials, allowStandalone: true, onChange: () => undefined })
+  const watch = new TopologyWatch({
+    seed,
+    path,
+    credentials,
+    allowStandalone: true,
+    onChange: () => undefined,
+    ...pace,
+  })
   const reach = new ClusterConnections({ seed, path, credentials, watch })
   onTestFinished(() => {
     watch.stop()
@@ -290,5 +299,21 @@ it.skipIf(isKindMissing('redis-server', 'the search for keys'))(
       rows: [{ name: 'session:0', slot: undefined, owner: { port: primary.port } }],
       progress: { isComplete: true },
     })
+  },
+)
+
+it.skipIf(isKindMissing('redis-server', 'the search for keys'))(
+  'waits for the failover to a replica that has joined since the last snapshot',
+  async () => {
+    const cluster = await TribCluster.start('redis-server', { primaries: 3, spare: 1 })
+    onTestFinished(() => cluster.stop())
+    const [first, second, third] = cluster.nodes
+    await fill([first, second, third])
+    const reach = await reachAt(first, undefined, { calmMs: 600_000, busyMs: 200 })
+    await joinAsReplica(cluster, 3, 1)
+    expect(reach.nodes).toHaveLength(3)
+    await second.crash()
+    const search = await searched(reach, {})
+    expect(search.view(0, 0)).toMatchObject({ keyCount: ALL.length, progress: { isComplete: true } })
   },
 )

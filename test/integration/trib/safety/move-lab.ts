@@ -119,3 +119,15 @@ export async function replicaOf(cluster: TribCluster, primary: number): Promise<
   const [, port] = /slave0:.*port=(\d+)/.exec(await cluster.nodes[primary]!.text('info', 'replication')) ?? []
   return cluster.nodes.find((node) => node.port === Number(port))!
 }
+
+/** Not by trib, which would wait for a move that is running. Resolves when it has synced and every node knows its role. */
+export async function joinAsReplica({ nodes, ids }: TribCluster, spare: number, primary: number): Promise<void> {
+  const replica = nodes[spare]!
+  for (const { port } of nodes.slice(0, spare)) await replica.call('cluster', 'meet', '127.0.0.1', port)
+  await until('it is a replica', () => replica.call('cluster', 'replicate', ids[primary]!))
+  await until('it has synced', async () => (await replica.text('info', 'replication')).includes('link_status:up'))
+  for (const node of nodes)
+    await until('its role is known', async () =>
+      (await node.text('cluster', 'nodes')).includes(`slave ${ids[primary]}`),
+    )
+}
