@@ -166,7 +166,8 @@ export class AtomicMover {
         async () => this.forbids(await writes.seen()) || (await this.newEviction()) !== undefined,
       )
       const hasFailedOver = await this.followSource()
-      await this.refuseLostWrites(report)
+      const late = await lateHandOffText(this.server, this.ends, report)
+      if (late !== undefined) throw this.lostWrites(late)
       const unsafe = await writes.seen()
       if (report.outcome === 'success') {
         if (unsafe?.isDropped === true) throw this.lostWrites(lostWritesText(this.ends.source, unsafe))
@@ -197,13 +198,6 @@ export class AtomicMover {
   /** A user who asks for an atomic migration has been warned of the commands that are only not proven. */
   private forbids(write: UnsafeWrite | undefined): boolean {
     return write !== undefined && (write.isDropped || this.context.settings.migration !== 'atomic')
-  }
-
-  /** No count shows such a loss: the snapshot has neither the new keys nor any values. */
-  private async refuseLostWrites(report: MigrationReport): Promise<void> {
-    if ((await unlessGone(() => this.server.hasResumedWrites(this.ends, report))) !== true) return
-    const { source, target } = this.ends
-    throw this.lostWrites(moveMessages.takeOverTooSlow(target.name, rangesText(report.ranges), source.name))
   }
 
   private lostWrites(text: Message): TribRefusal {
@@ -289,6 +283,16 @@ export async function followMigration(
     }
     await untilNextPoll(startedAt)
   }
+}
+
+/** Undefined unless the source took writes again before the hand-off. No count shows that: the snapshot has neither the new keys nor any values. */
+export async function lateHandOffText(
+  server: AtomicServer,
+  ends: MigrationEnds,
+  report: MigrationReport,
+): Promise<Message | undefined> {
+  if ((await unlessGone(() => server.hasResumedWrites(ends, report))) !== true) return undefined
+  return moveMessages.takeOverTooSlow(ends.target.name, rangesText(report.ranges), ends.source.name)
 }
 
 /** Most migrations take a few milliseconds, so polls begin close together. */

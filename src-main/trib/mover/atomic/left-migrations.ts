@@ -2,7 +2,7 @@ import type { StepContext } from '../../operation/operation-context.ts'
 import { slotsOf } from '../../../shared/slots.ts'
 import type { TribNode } from '../../trib-node.ts'
 import type { AtomicServer, MigrationEnds } from './atomic-server.ts'
-import { followMigration } from './atomic-mover.ts'
+import { followMigration, lateHandOffText } from './atomic-mover.ts'
 import { cancelDeadExports } from './dead-exports.ts'
 import { ATOMIC_SERVERS, offeredDialects } from './offered-dialect.ts'
 import { lostWritesText, UnsafeWrites } from './unsafe-writes.ts'
@@ -28,12 +28,13 @@ export async function cancelLeftMigrations(
 async function cancel(server: AtomicServer, ends: MigrationEnds, context: StepContext): Promise<void> {
   const touched = new Set(slotsOf(context.touched))
   const left = (await server.reports(ends)).filter(({ ranges }) => slotsOf(ranges).some((slot) => touched.has(slot)))
-  let hasMoved = left.some(({ outcome }) => outcome === 'success')
-  for (const { name } of left.filter(({ outcome }) => outcome === 'running')) {
-    await server.cancel(ends, name)
-    if ((await followMigration(server, ends, name, context)).outcome === 'success') hasMoved = true
+  for (const found of left) {
+    if (found.outcome === 'running') await server.cancel(ends, found.name)
+    const report = found.outcome === 'running' ? await followMigration(server, ends, found.name, context) : found
+    const late = await lateHandOffText(server, ends, report)
+    if (late !== undefined) context.verification?.doubtForGood(late)
+    if (report.outcome === 'success') await doubtDroppedWrites(ends.source, context)
   }
-  if (hasMoved) await doubtDroppedWrites(ends.source, context)
 }
 
 /** No migration begins at a source that has ever got such a write, so it came while one ran, or afterwards. */
