@@ -1,4 +1,5 @@
-import { setTimeout as delay } from 'node:timers/promises'
+import type { ClusterNodeLine } from '../client/replies/nodes.ts'
+import { withTimeout } from '../shared/timeout.ts'
 import type { ReplicationFacts } from '../topology/replication/replication-data.ts'
 import { replicationFactsIn } from '../topology/replication/replication-info.ts'
 import { infoOf } from './import/live/info-of.ts'
@@ -26,10 +27,18 @@ export interface ShardLook {
   readonly replicatedOffset: number
 }
 
+interface PrimaryAnswer {
+  readonly lines: readonly ClusterNodeLine[]
+  /** The fields of INFO replication. */
+  readonly info: ReadonlyMap<string, string>
+  readonly listed: readonly ListedReplica[]
+}
+
 /** Follows how far the replicas of one primary have got. */
 export class ReplicaWatch {
-  readonly replicaIds: readonly string[]
+  private readonly knownIds: Set<string>
   private readonly primary: TribNode
+  private readonly wasPrimary: boolean
   private readonly nodes: NodePool
   /** Replicas whose answer is still awaited. */
   private readonly silentIds = new Set<string>()
@@ -38,9 +47,10 @@ export class ReplicaWatch {
   /** For how long each replica's link had been down at the last look; Infinity if it never had one. */
   private readonly downSecondsById = new Map<string, number>()
 
-  private constructor(primary: TribNode, replicaIds: readonly string[], nodes: NodePool) {
+  private constructor(primary: TribNode, wasPrimary: boolean, replicaIds: readonly string[], nodes: NodePool) {
     this.primary = primary
-    this.replicaIds = replicaIds
+    this.wasPrimary = wasPrimary
+    this.knownIds = new Set(replicaIds)
     this.nodes = nodes
   }
 
@@ -56,17 +66,27 @@ export class ReplicaWatch {
         if (line?.primaryId === myself.nodeId) return true
         const isUnused = line === undefined || (line.role === 'primary' && line.slotRanges.length === 0)
         if (nodeId === myself.nodeId || !(isUnused || primaryId === myself.nodeId)) return false
-        return (
-          (await withTimeout(unlessGone(async () => (await nodes.get(nodeId)).view())))?.myself.primaryId ===
-          myself.nodeId
-        )
+        return (await primaryIdOf(nodeId, nodes)) === myself.nodeId
       }),
     )
     return new ReplicaWatch(
       primary,
+      myself.role !== 'replica',
       nodes.members.filter((_, i) => areReplicas[i]).map(({ nodeId }) => nodeId),
       nodes,
     )
+  }
+
+  get replicaIds(): readonly string[] {
+    return [...this.knownIds]
+  }
+
+  /**
+   * Adds replicas that have joined since, or that the servers have moved here. Each `look` does so, too.
+   * @throws ConnectFailure
+   */
+  async addNewReplicas(): Promise<void> {
+    await this.askPrimary()
   }
 
   /** Asks only the replicas. @returns those that answered */
@@ -80,11 +100,10 @@ export class ReplicaWatch {
    * @throws TribRefusal, ConnectFailure
    */
   async look(countsOldLinks = false): Promise<ShardLook> {
-    const [{ lines }, info] = await Promise.all([this.primary.view(), infoOf(this.primary, 'replication')])
+    const { lines, info, listed } = await this.askPrimary()
     const replicas = await this.replicaStates()
     const own = replicationFactsIn(info)
     if (own === undefined) return { replicas, offset: 0, replicatedOffset: Infinity }
-    const listed = listedReplicas(info)
     // Only a majority marks a node as failed, so a primary that has heard of it is not the one that is cut off.
     const isSilent = this.replicaIds.some(
       (replicaId) =>
@@ -96,7 +115,7 @@ export class ReplicaWatch {
       ({ myself: { primaryId } }) =>
         !lines.some(
           ({ nodeId, flags, slotRanges }) =>
-            nodeId === primaryId && !flags.has('myself') && slotRanges.length > 0 && !this.replicaIds.includes(nodeId),
+            nodeId === primaryId && !flags.has('myself') && slotRanges.length > 0 && !this.knownIds.has(nodeId),
         ),
     )
     const offsets = [
@@ -108,6 +127,33 @@ export class ReplicaWatch {
       offset: own.offset,
       replicatedOffset: offsets.length === 0 ? Infinity : offsets.reduce((most, offset) => Math.max(most, offset)),
     }
+  }
+
+  private async askPrimary(): Promise<PrimaryAnswer> {
+    const [{ myself, lines }, info] = await Promise.all([this.primary.view(), infoOf(this.primary, 'replication')])
+    const listed = listedReplicas(info)
+    const others = lines.filter(({ nodeId }) => nodeId !== myself.nodeId && !this.knownIds.has(nodeId))
+    await Promise.all(
+      others.map(async (line) => {
+        if (await this.isNewReplica(line, myself, listed)) this.knownIds.add(line.nodeId)
+      }),
+    )
+    return { lines, info, listed }
+  }
+
+  /** One that has taken over already counts, too. INFO names a replica seconds before gossip does, but only by its address. */
+  private async isNewReplica(
+    line: ClusterNodeLine,
+    myself: ClusterNodeLine,
+    listed: readonly ListedReplica[],
+  ): Promise<boolean> {
+    const isInShard = line.primaryId === myself.nodeId || (this.wasPrimary && line.nodeId === myself.primaryId)
+    const isListed = listed.some(
+      ({ host, port }) => port === line.address.port && (host === line.address.host || host === line.ip),
+    )
+    if (!isInShard && !isListed) return false
+    if ((await withTimeout(this.nodes.observe(line, this.primary.address), ANSWER_MS)) !== true) return false
+    return isInShard || (await primaryIdOf(line.nodeId, this.nodes)) === myself.nodeId
   }
 
   /** None for a replica that is getting everything anew, or that never had anything. */
@@ -139,7 +185,10 @@ export class ReplicaWatch {
       const [view, info] = await Promise.all([node.view(), infoOf(node, 'replication')])
       return { ...view, name: node.name, facts: replicationFactsIn(info) }
     })
-    return withTimeout(asked.finally(() => this.silentIds.delete(replicaId)))
+    return withTimeout(
+      asked.finally(() => this.silentIds.delete(replicaId)),
+      ANSWER_MS,
+    )
   }
 }
 
@@ -156,6 +205,8 @@ export function takeoverIn(
   }
 }
 
-function withTimeout<T>(answer: Promise<T>): Promise<T | undefined> {
-  return Promise.race([answer, delay(ANSWER_MS, undefined, { ref: false })])
+/** Undefined if the node does not answer in time. */
+async function primaryIdOf(nodeId: string, nodes: NodePool): Promise<string | undefined> {
+  const view = unlessGone(async () => (await nodes.get(nodeId)).view())
+  return (await withTimeout(view, ANSWER_MS))?.myself.primaryId
 }

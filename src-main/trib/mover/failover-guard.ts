@@ -34,10 +34,10 @@ const guards = new WeakMap<TribNode, Promise<FailoverGuard>>()
  * address by now. This keeps a source from deleting keys on such an OK.
  */
 export class FailoverGuard {
-  /** MIGRATE's idle timeout. */
-  readonly timeoutMs: number
+  /** MIGRATE's idle timeout. Both limits fall when `confirm` finds the target's first replica. */
+  timeoutMs: number
   /** How many MIGRATE commands may go out in one write. */
-  readonly commandsAtOnce: number
+  commandsAtOnce = Infinity
   private readonly target: TribNode
   private readonly targetId: string
   private readonly replicas: ReplicaWatch
@@ -47,33 +47,13 @@ export class FailoverGuard {
   private confirmedAtMs = -Infinity
   private timer: NodeJS.Timeout | undefined
 
-  private constructor(
-    target: TribNode,
-    targetId: string,
-    replicas: ReplicaWatch,
-    nodeTimeoutMs: number,
-    context: Context,
-  ) {
+  private constructor(target: TribNode, targetId: string, replicas: ReplicaWatch, context: Context) {
     this.target = target
     this.targetId = targetId
     this.replicas = replicas
     this.unreplicated = new UnreplicatedKeys(target, context)
     this.context = context
-    const { replicaIds } = replicas
-    const { migrateTimeoutMs, moveBigKeys } = context.settings
-    const isGiven = migrateTimeoutMs !== DEFAULT_MOVE_SETTINGS.migrateTimeoutMs
-    const wantedMs = moveBigKeys || isGiven ? migrateTimeoutMs : Math.max(MIN_TIMEOUT_MS, nodeTimeoutMs * COMMAND_SHARE)
-    this.timeoutMs =
-      replicaIds.length === 0
-        ? migrateTimeoutMs
-        : Math.round(Math.min(migrateTimeoutMs, wantedMs, nodeTimeoutMs * BLOCKING_SHARE))
-    if (isGiven && this.timeoutMs < migrateTimeoutMs)
-      context.onEvent({
-        kind: 'warning',
-        text: moveMessages.shortTimeout(this.timeoutMs, target.name),
-      })
-    this.commandsAtOnce =
-      replicaIds.length > 0 ? Math.max(1, Math.floor((nodeTimeoutMs * BLOCKING_SHARE) / this.timeoutMs)) : Infinity
+    this.timeoutMs = context.settings.migrateTimeoutMs
   }
 
   /** @throws ConnectFailure */
@@ -86,16 +66,24 @@ export class FailoverGuard {
   private static async read(target: TribNode, context: Context): Promise<FailoverGuard> {
     const view = await target.view()
     const replicas = await ReplicaWatch.of(target, view, context.nodes)
-    const nodeTimeoutMs = replicas.replicaIds.length === 0 ? undefined : await nodeTimeoutMsOf(target)
-    const { migrateTimeoutMs, moveBigKeys } = context.settings
-    const wantsLonger = moveBigKeys || migrateTimeoutMs !== DEFAULT_MOVE_SETTINGS.migrateTimeoutMs
-    return new FailoverGuard(
-      target,
-      view.myself.nodeId,
-      replicas,
-      nodeTimeoutMs ?? (wantsLonger ? DEFAULT_NODE_TIMEOUT_MS : SHORT_NODE_TIMEOUT_MS),
-      context,
-    )
+    const guard = new FailoverGuard(target, view.myself.nodeId, replicas, context)
+    if (replicas.replicaIds.length > 0) await guard.limitMigrate()
+    return guard
+  }
+
+  /** Makes MIGRATE end before a replica could replace the target. */
+  private async limitMigrate(): Promise<void> {
+    const { settings, onEvent } = this.context
+    const { migrateTimeoutMs, moveBigKeys } = settings
+    const isGiven = migrateTimeoutMs !== DEFAULT_MOVE_SETTINGS.migrateTimeoutMs
+    const wantsLonger = moveBigKeys || isGiven
+    const nodeTimeoutMs =
+      (await nodeTimeoutMsOf(this.target)) ?? (wantsLonger ? DEFAULT_NODE_TIMEOUT_MS : SHORT_NODE_TIMEOUT_MS)
+    const wantedMs = wantsLonger ? migrateTimeoutMs : Math.max(MIN_TIMEOUT_MS, nodeTimeoutMs * COMMAND_SHARE)
+    this.timeoutMs = Math.round(Math.min(migrateTimeoutMs, wantedMs, nodeTimeoutMs * BLOCKING_SHARE))
+    this.commandsAtOnce = Math.max(1, Math.floor((nodeTimeoutMs * BLOCKING_SHARE) / this.timeoutMs))
+    if (isGiven && this.timeoutMs < migrateTimeoutMs)
+      onEvent({ kind: 'warning', text: moveMessages.shortTimeout(this.timeoutMs, this.target.name) })
   }
 
   /** Call it when the target has keys that their source deletes. */
@@ -125,10 +113,7 @@ export class FailoverGuard {
    */
   async confirm(): Promise<void> {
     if (this.target.isOpen && performance.now() - this.confirmedAtMs < CONFIRMED_MS) return
-    if (this.replicas.replicaIds.length > 0) return this.askOnce()
-    // Any answer over the old connection proves that the same process is still there.
-    await this.target.send(['PING'], LONG_TIMEOUT_MS)
-    this.confirmedAtMs = performance.now()
+    await this.askOnce()
   }
 
   /** Call it after the last keys. @throws as `confirm` does */
@@ -143,6 +128,19 @@ export class FailoverGuard {
   }
 
   private async ask(): Promise<void> {
+    if (this.replicas.replicaIds.length === 0) await this.askLoneTarget()
+    if (this.replicas.replicaIds.length > 0) await this.waitForReplicas()
+    this.confirmedAtMs = performance.now()
+  }
+
+  private async askLoneTarget(): Promise<void> {
+    // Any answer over the old connection proves that the same process is still there.
+    await this.target.send(['PING'], LONG_TIMEOUT_MS)
+    await this.replicas.addNewReplicas()
+    if (this.replicas.replicaIds.length > 0) await this.limitMigrate()
+  }
+
+  private async waitForReplicas(): Promise<void> {
     const { target, unreplicated } = this
     const [startedAtMs, batchCount] = [performance.now(), unreplicated.batchCount]
     let [awaitedOffset, hasReplicas] = [Infinity, false]
@@ -169,6 +167,5 @@ export class FailoverGuard {
       POLL_MS,
     )
     unreplicated.forget(batchCount, hasReplicas)
-    this.confirmedAtMs = performance.now()
   }
 }

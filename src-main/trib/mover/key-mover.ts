@@ -106,7 +106,9 @@ export class KeyMover {
 
   private async migrate(batches: readonly (readonly Bytes[])[]): Promise<void> {
     if (!this.isReached) await this.reach(batches[0]!.slice(0, 1))
-    const { commandsAtOnce } = await FailoverGuard.of(this.ends.target, this.context)
+    const guard = await FailoverGuard.of(this.ends.target, this.context)
+    await guard.confirm()
+    const { commandsAtOnce } = guard
     for (let at = 0; at < batches.length; at += commandsAtOnce) {
       await this.deliver(batches.slice(at, at + commandsAtOnce))
     }

@@ -6,6 +6,7 @@ import type { Ends } from '../operation/present-primary.ts'
 import { TribRefusal } from '../refusal.ts'
 import { type ReplicaState, ReplicaWatch, takeoverIn } from '../replica-watch.ts'
 import type { TribNode } from '../trib-node.ts'
+import { CONFIRMED_MS } from './failover-guard.ts'
 
 const VOTE_REQUESTS = 'cluster_stats_messages_auth-req_sent'
 
@@ -21,6 +22,7 @@ export class SourceGuard {
   private readonly replicas: ReplicaWatch
   private readonly context: Context
   private confirmed: readonly ReplicaState[] = []
+  private searchedAtMs = -Infinity
 
   private constructor(source: TribNode, ends: Ends, replicas: ReplicaWatch, context: Context) {
     this.source = source
@@ -39,6 +41,10 @@ export class SourceGuard {
    * @throws TribRefusal MOVE_FAILED if one has replaced it
    */
   async confirm(): Promise<void> {
+    if (performance.now() - this.searchedAtMs >= CONFIRMED_MS) {
+      await this.replicas.addNewReplicas()
+      this.searchedAtMs = performance.now()
+    }
     await waitFor(this.context, async () => {
       this.confirmed = await this.askReplicas()
       const { successor, isSuspected } = takeoverIn({ replicas: this.confirmed }, this.ends.sourceId)

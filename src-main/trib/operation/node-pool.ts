@@ -1,7 +1,10 @@
 import { ConnectionPool } from '../../client/connection-pool.ts'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
+import type { ClusterNodeLine } from '../../client/replies/nodes.ts'
+import { loadOther } from '../cluster-view.ts'
 import type { PlannedNode } from '../plan/operation-plan.ts'
 import { TribRefusal } from '../refusal.ts'
+import { plannedNode } from './cluster-plan-view.ts'
 import { markConnection } from './connection-marks.ts'
 import { PresentAddresses } from './present-address.ts'
 import { asRefusal, TribNode, type SentListener } from '../trib-node.ts'
@@ -11,6 +14,7 @@ import { tribMessages } from '../messages/trib.ts'
 /** The nodes of an operation by id. Connects when a node is first needed, and again after the connection was lost, also at another address. */
 export class NodePool {
   private readonly planned: Map<string, PlannedNode>
+  private readonly observedIds = new Set<string>()
   private readonly open = new ConnectionPool<TribNode>()
   private readonly access: NodeAccess
   private readonly seeds: readonly NodeAddress[]
@@ -37,6 +41,22 @@ export class NodePool {
   /** For a node that the plan does not name. */
   add(node: PlannedNode): void {
     this.planned.set(node.nodeId, node)
+    this.observedIds.delete(node.nodeId)
+  }
+
+  /**
+   * Lets `get` reach a node that has joined during the run. It becomes no member, since the verification's snapshot lacks it.
+   * @param from the node that has listed it
+   * @returns false if it is unknown and doesn't answer
+   */
+  async observe(line: ClusterNodeLine, from: NodeAddress): Promise<boolean> {
+    if (this.planned.has(line.nodeId)) return true
+    const found = await loadOther(line, from, this.access)
+    if (!('node' in found)) return false
+    found.node.close()
+    this.planned.set(line.nodeId, plannedNode(found))
+    this.observedIds.add(line.nodeId)
+    return true
   }
 
   /** From now on, new connections are named after the operation. */
@@ -60,7 +80,7 @@ export class NodePool {
   }
 
   get members(): readonly PlannedNode[] {
-    return [...this.planned.values()]
+    return [...this.planned.values()].filter(({ nodeId }) => !this.observedIds.has(nodeId))
   }
 
   get primaryIds(): readonly string[] {

@@ -275,6 +275,7 @@ class ImportRun {
       await this.overwritten?.saveEach(await this.context.nodes.get(ownerId), own)
     const ownerIds = [...new Set(targets)]
     const guards = await this.guardsOf(ownerIds)
+    await confirmAll(guards)
     const atOnce = this.step.copy ? keys.length : least(guards.map(({ commandsAtOnce }) => commandsAtOnce))
     for (let at = 0; at < keys.length; at += atOnce) {
       const some = keys.slice(at, at + atOnce)

@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { freePorts } from '../../../tools/support/free-ports.ts'
+import type { Finished } from '../../../tools/support/program.ts'
 import { startNode, type TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing, type RealKind } from '../../../tools/support/server-kinds.ts'
 import { variants } from '../../../tools/support/tier.ts'
@@ -9,7 +10,7 @@ import { until } from '../../../tools/support/until.ts'
 import { itOn } from '../on-kinds.ts'
 import { TribCluster } from '../trib-cluster.ts'
 import { namesIn, operationIn, sizesOf, writeMixed } from './filled-cluster.ts'
-import { expectSuccess, fillSlots, replicaOf } from './move-lab.ts'
+import { expectSuccess, fillSlots, joinAsReplica, replicaOf, startMove } from './move-lab.ts'
 
 const KEY_COUNT = 12_000
 const has = (kind: RealKind): boolean => !isKindMissing(kind, 'a target that hangs until it is replaced')
@@ -19,17 +20,7 @@ async function fivePrimaries(kind: RealKind, beforeReplica?: (cluster: TribClust
   const cluster = await TribCluster.start(kind, { primaries: 5, spare: 1 })
   onTestFinished(() => cluster.stop())
   await beforeReplica?.(cluster)
-  expectSuccess(
-    await cluster.trib(
-      'add-node',
-      cluster.address(5),
-      cluster.address(0),
-      '--replica',
-      '--master-id',
-      cluster.ids[1]!,
-      '--yes',
-    ),
-  )
+  await joinAsReplica(cluster, 5, 1)
   return { cluster, target: cluster.nodes[1]!, replica: await replicaOf(cluster, 1) }
 }
 
@@ -110,6 +101,28 @@ describe('a target that wakes up after its replica has replaced it', () => {
     const names = await Promise.all([cluster.nodes[0]!, replica].map((node) => node.call('keys', '*')))
     expect([stderr, new Set(names.flat()).size]).toEqual([expect.stringContaining('[ERR]'), KEY_COUNT])
   })
+
+  itOn(
+    variants(['redis-7.4', 'valkey-8'], 'redis-7.4'),
+    'costs no key if that replica joined during the move, at %s',
+    async (kind) => {
+      let moving: Promise<Finished>
+      const { cluster, target, replica } = await fivePrimaries(kind, async (early) => {
+        await writeMixed(early.nodes[0]!, namesIn(1000, KEY_COUNT))
+        moving = (await startMove(early, '0-999', '--throttle', '600', '--pipeline', '100')).ended
+        await until('keys arrive', async () => (await sizesOf(early.nodes[1]!))[0]! > 0)
+      })
+      await replaceMeanwhile(target, replica)
+      const { stderr } = await moving
+      await until(
+        'the old target is a replica',
+        async () => (await target.text('info', 'replication')).includes('master_link_status:up'),
+        30_000,
+      )
+      const names = await Promise.all([cluster.nodes[0]!, replica].map((node) => node.call('keys', '*')))
+      expect([stderr, new Set(names.flat()).size]).toEqual([expect.stringContaining('[ERR]'), KEY_COUNT])
+    },
+  )
 
   it.skipIf(!has('redis-7.4'))('costs no key of an import', async () => {
     const { cluster, target, replica } = await fivePrimaries('redis-7.4')

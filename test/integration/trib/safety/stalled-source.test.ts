@@ -3,42 +3,42 @@ import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
 import { sizesOf, slotsAt, threePrimaries } from './filled-cluster.ts'
-import { expectSuccess, fillSlots, startMove } from './move-lab.ts'
+import { expectSuccess, fillSlots, joinAsReplica, startMove } from './move-lab.ts'
 
 const DROP_ALL_PACKETS = -2
 
 describe.skipIf(isKindMissing('valkey-9', 'a source that is replaced'))(
   'a source that has not heard of its successor',
   () => {
-    it('does not make the target take a slot in which clients have written since', async () => {
-      const { cluster, source, target } = await threePrimaries('valkey-9', 1, ['--cluster-node-timeout', '15000'])
-      const replica = cluster.nodes[3]!
-      expectSuccess(
-        await cluster.trib(
-          'add-node',
-          cluster.address(3),
-          cluster.address(0),
-          '--replica',
-          '--master-id',
-          cluster.ids[0]!,
-          '--yes',
-        ),
-      )
-      await fillSlots(source, [3300], 600)
-      await source.call('wait', 1, 10_000)
-      const move = await startMove(cluster, '3300', '--migration', 'keys', '--throttle', '200')
-      await until('keys arrive', async () => (await sizesOf(target))[0]! > 0, 30_000)
-      await source.call('debug', 'drop-cluster-packet-filter', DROP_ALL_PACKETS)
-      await replica.call('cluster', 'failover', 'takeover')
-      await replica.call('cluster', 'setslot', 3300, 'stable')
-      await until('the successor takes writes', () => replica.call('set', '{b}later', 'value'))
-      const { code, stderr } = await move.ended
-      expect([code, stderr, await replica.call('get', '{b}later')]).toEqual([
-        1,
-        expect.stringContaining('while it sent keys'),
-        'value',
-      ])
-    })
+    it.each(['before', 'during'])(
+      'does not make the target take a slot in which clients have written since, if that joined %s the move',
+      async (when) => {
+        const { cluster, source, target } = await threePrimaries('valkey-9', 1, ['--cluster-node-timeout', '15000'])
+        const replica = cluster.nodes[3]!
+        if (when === 'before') await joinAsReplica(cluster, 3, 0)
+        await fillSlots(source, [3300], 2000)
+        const move = await startMove(
+          cluster,
+          '3300',
+          '--migration',
+          'keys',
+          '--throttle',
+          when === 'before' ? '700' : '150',
+        )
+        await until('keys arrive', async () => (await sizesOf(target))[0]! > 0, 30_000)
+        if (when === 'during') await joinAsReplica(cluster, 3, 0)
+        await source.call('debug', 'drop-cluster-packet-filter', DROP_ALL_PACKETS)
+        await replica.call('cluster', 'failover', 'takeover')
+        await replica.call('cluster', 'setslot', 3300, 'stable')
+        await until('the successor takes writes', () => replica.call('set', '{b}later', 'value'))
+        const { code, stderr } = await move.ended
+        expect([code, stderr, await replica.call('get', '{b}later')]).toEqual([
+          1,
+          expect.stringContaining('while it sent keys'),
+          'value',
+        ])
+      },
+    )
   },
 )
 

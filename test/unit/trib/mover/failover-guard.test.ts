@@ -35,7 +35,11 @@ afterEach(() => {
 
 /** A guard of a target whose replica is seen as `look` says, at each look from the first. Without it there is no replica. */
 async function guardOf(look?: (count: number) => ShardLook, settings: Partial<MoveSettings> = {}) {
-  const watch = { replicaIds: look ? [cluster.third.nodeId] : [], look: () => Promise.resolve(++lookCount).then(look) }
+  const watch = {
+    replicaIds: look ? [cluster.third.nodeId] : [],
+    addNewReplicas: vi.fn(),
+    look: () => Promise.resolve(++lookCount).then(look),
+  }
   vi.spyOn(ReplicaWatch, 'of').mockResolvedValue(watch)
   const context = cluster.context({
     asideFolder: join(parent, 'aside'),
