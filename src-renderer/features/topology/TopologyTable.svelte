@@ -100,6 +100,8 @@
         {const ranges = $derived(shard && leads ? formatSlotRanges(shard.slotRanges, 3) : undefined)}
         {const mark = $derived(app.markOf(node))}
         {const isSelected = $derived(app.selection.isNode(node.nodeId) || app.selection.hasPort(node.port))}
+        <!-- The keyboard uses the row's button, whose click bubbles here. -->
+        <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
         <tr
           aria-rowindex={seen.first + index + 2}
           class={{ first: firstOfShard, selected: isSelected, wanted: wanted.includes(node.port) }}

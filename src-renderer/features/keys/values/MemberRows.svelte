@@ -130,6 +130,8 @@
     {#each rows as row, at (at)}
       {const { place, label, preview, sizeBytes, ttlMs, position } = $derived(row)}
       {const whyNot = $derived(place === undefined ? words.tooLongToOpen : edit.current && words.finishDraft)}
+      <!-- The keyboard uses the row's button, whose click bubbles here. -->
+      <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
       <tr data-testid="member-row" onclick={(event) => openRow(event, row)}>
         <td
           class="mono"
