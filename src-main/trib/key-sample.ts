@@ -2,8 +2,9 @@ import type { Bytes } from '../shared/bytes.ts'
 import { keySlot } from '../shared/key-slot.ts'
 import { replyBytes } from '../resp/reply-value.ts'
 import { inEachDatabase } from './databases.ts'
-import { countSelected, keysInSlots, sendInPortions } from './mover/slot-commands.ts'
+import { countSelected, sendInPortions } from './mover/slot-commands.ts'
 import type { TribNode } from './trib-node.ts'
+import { namesInSlots } from './slot-keys.ts'
 
 const NAMES_AT_ONCE = 2000
 
@@ -34,7 +35,7 @@ export async function sampleKeys(
   return sample
 }
 
-/** Only the names, a few slots at a time, with the connection that has their database selected. @throws TribRefusal, ConnectFailure */
+/** Only the names, some at a time, with the connection that has their database selected. @throws TribRefusal, ConnectFailure */
 export async function* sampleNames(
   node: TribNode,
   counts: ReadonlyMap<number, number>,
@@ -44,21 +45,10 @@ export async function* sampleNames(
   const slots = [...counts.keys()]
   for (const database of databases) {
     const shares = sharesOf(databases.length === 1 ? [...counts.values()] : await countSelected(database, slots), most)
-    const wanted = [...slots.keys()].filter((i) => shares[i]! > 0)
-    for (let at = 0; at < wanted.length;) {
-      const some: number[] = []
-      for (let count = 0; at < wanted.length && count < NAMES_AT_ONCE; count += shares[wanted[at++]!]!)
-        some.push(wanted[at]!)
-      yield {
-        database,
-        names: (
-          await keysInSlots(
-            database,
-            some.map((i) => slots[i]!),
-            some.map((i) => shares[i]!),
-          )
-        ).flat(),
-      }
+    for await (const portion of namesInSlots(database, countsBySlot(slots, shares))) {
+      const names = [...portion.values()].flat()
+      for (let at = 0; at < names.length; at += NAMES_AT_ONCE)
+        yield { database, names: names.slice(at, at + NAMES_AT_ONCE) }
     }
   }
 }

@@ -7,7 +7,7 @@ import { commandFailed, LONG_TIMEOUT_MS } from './mover/slot-commands.ts'
 import { TribRefusal } from './refusal.ts'
 import type { TribNode } from './trib-node.ts'
 
-const SCAN_KEYS = 500
+export const SCAN_KEYS = 500
 const RECENT_KEYS = 200_000
 
 /**
@@ -25,12 +25,11 @@ export async function* scanKeys(node: TribNode): AsyncGenerator<readonly Bytes[]
 }
 
 /** The same without the check of their number, which fails at a replica that still counts expired keys. */
-export async function* listedKeys(node: TribNode, type?: Bytes): AsyncGenerator<readonly Bytes[]> {
+export async function* listedKeys(node: TribNode, type?: Bytes, count = SCAN_KEYS): AsyncGenerator<readonly Bytes[]> {
   const refuse = (reply: RespValue): never => {
     throw commandFailed(node, 'SCAN', reply)
   }
-  for await (const { keys } of scanNode((args) => node.send(args, LONG_TIMEOUT_MS), { count: SCAN_KEYS, type }, refuse))
-    yield keys
+  for await (const { keys } of scanNode((args) => node.send(args, LONG_TIMEOUT_MS), { count, type }, refuse)) yield keys
 }
 
 /** SCAN names keys again when a table shrinks, and only those near its cursor. So it is enough to remember the last ones. */

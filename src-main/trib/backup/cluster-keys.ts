@@ -5,10 +5,11 @@ import { keyText } from '../transcript/key-text.ts'
 import type { LoadedNode } from '../cluster-view.ts'
 import { scanKeys } from '../key-scan.ts'
 import { backupMessages } from '../messages/backup.ts'
-import { countSelected, keysInSlots } from '../mover/slot-commands.ts'
+import { countSelected } from '../mover/slot-commands.ts'
 import type { TribNode } from '../trib-node.ts'
 import { readKeys } from './key-reader.ts'
 import type { StoredKey } from './stored-key.ts'
+import { keysInSlots } from '../slot-keys.ts'
 
 const BATCH = 500
 const NO_SLOTS: ReadonlySet<number> = new Set()

@@ -10,7 +10,8 @@ import { compareBusyKeys } from './busy-keys.ts'
 import { dropLeftCopies, reopenAtSuccessor } from './copies.ts'
 import { sendDoubledOn } from './doubled-keys.ts'
 import { followSources } from './follow-source.ts'
-import { countSelected, keysInSlots } from './slot-commands.ts'
+import { countSelected } from './slot-commands.ts'
+import { keysInSlots } from '../slot-keys.ts'
 
 /** A restarted node is usually back within this time. */
 const BACK_MS = 5000

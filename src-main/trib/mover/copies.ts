@@ -17,8 +17,9 @@ import { compareBusyKeys } from './busy-keys.ts'
 import { sendDoubledOn } from './doubled-keys.ts'
 import { followSources } from './follow-source.ts'
 import { outwaitHandOvers } from './late-hand-overs.ts'
-import { countKeys, countSelected, keysInSlots, setEverySlot } from './slot-commands.ts'
+import { countKeys, countSelected, setEverySlot } from './slot-commands.ts'
 import { splitDetails, splitHeadline, type SplitKeys } from './split-keys.ts'
+import { keysInSlots } from '../slot-keys.ts'
 
 /** Room for keys that were created since they were counted. */
 const MORE_KEYS = 16

@@ -131,10 +131,10 @@ export async function countSelected(node: TribNode, slots: readonly number[]): P
 }
 
 /**
- * The keys of each slot in the selected database, up to a limit for each slot.
+ * The first keys of each slot in the selected database, in one write. Only for as many as surely fit the node's memory: see `keysInSlots`.
  * @throws TribRefusal, ConnectFailure
  */
-export async function keysInSlots(
+export async function firstKeysInSlots(
   node: TribNode,
   slots: readonly number[],
   limits: readonly number[],

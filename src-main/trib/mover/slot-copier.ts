@@ -1,7 +1,7 @@
 import { replyBytes } from '../../resp/reply-value.ts'
 import { greatest, least } from '../../shared/extremes.ts'
 import type { StepContext } from '../operation/operation-context.ts'
-import { settingOf } from '../node-settings.ts'
+import { settingOf, settingsOf } from '../node-settings.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import { roomAt } from '../preflight/room.ts'
 import { mayDeleteKeys } from '../safe-deletion.ts'
@@ -38,7 +38,7 @@ export class SlotCopier {
   private isOver = false
   /** A try costs much, and the next crowded slot will have the same kind of keys and clients. */
   private hasCrowdedFailed = false
-  private mayTakeBack: Promise<boolean> | undefined
+  private areEndsFit: Promise<boolean> | undefined
 
   constructor(ends: CopyEnds, context: StepContext) {
     this.ends = ends
@@ -64,7 +64,7 @@ export class SlotCopier {
       !(await canCopySlots(this.ends.source))
     )
       return
-    if (!(await (this.mayTakeBack ??= mayDropCopies(this.ends)))) return
+    if (!(await (this.areEndsFit ??= areFitForCopies(this.ends)))) return
     // Keys that the target already has must be compared, and only the way by MIGRATE does that.
     const [there, hasRoom, isAwaited] = await Promise.all([
       countKeys(
@@ -152,6 +152,17 @@ async function replyLimitBytes(node: TribNode): Promise<number> {
 async function mayHaveBlockedClients(target: TribNode): Promise<boolean> {
   const info = replyBytes(await target.send(['INFO', 'clients'], LONG_TIMEOUT_MS))
   return info === undefined || /^blocked_clients:[1-9]/m.test(info)
+}
+
+async function areFitForCopies(ends: CopyEnds): Promise<boolean> {
+  const answers = await Promise.all([mayDropCopies(ends), takesCopies(ends.source), takesCopies(ends.target)])
+  return !answers.includes(false)
+}
+
+/** A node closes a connection whose request is too large. Strings are copied as they are, while MIGRATE compresses them. */
+async function takesCopies(node: TribNode): Promise<boolean> {
+  const limits = await settingsOf(node, ['proto-max-bulk-len', 'client-query-buffer-limit'])
+  return limits.values().every((text) => Number(text) >= 2 * MAX_COPIED_BYTES)
 }
 
 /** A copy is deleted after ASKING, and only when the source has said whether it has the key. */

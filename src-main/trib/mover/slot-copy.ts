@@ -15,7 +15,7 @@ import {
 } from './hand-over-script.ts'
 import { handOverDeadline } from './late-hand-overs.ts'
 import { restoreRequest, type KeyCopy } from './restore-request.ts'
-import { countSelected, keysInSlots, LONG_TIMEOUT_MS } from './slot-commands.ts'
+import { countSelected, firstKeysInSlots, LONG_TIMEOUT_MS } from './slot-commands.ts'
 import type { SlotTextReader, SlotTexts } from './slot-texts.ts'
 import { isCrowded, MAX_COPIED_BYTES } from './worth-copying.ts'
 
@@ -88,7 +88,7 @@ export class SlotCopy {
     if (texts !== undefined) return texts.sizeBytes > MAX_COPIED_BYTES ? TOO_LARGE : this.copyTexts(texts)
     // Expiry times and other types cost the hand-over a call for each key, and the node would stand still too long.
     if (isCrowded({ keyCount })) return { isOpen: false, why: 'crowded' }
-    const [keys = []] = await keysInSlots(this.ends.source, [this.slot], [keyCount + MORE_KEYS])
+    const [keys = []] = await firstKeysInSlots(this.ends.source, [this.slot], [keyCount + MORE_KEYS])
     if (!(await this.read(keys))) return { isOpen: false, why: 'refused' }
     if (this.copies.values().reduce((sum, { bytes }) => sum + bytes.length, 0) > MAX_COPIED_BYTES) return TOO_LARGE
     const refusal = await this.learn(await this.write(restoreRequest(this.copies), this.copies.size))

@@ -2,7 +2,8 @@ import { inEachDatabase } from '../databases.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import type { TribNode } from '../trib-node.ts'
 import { KeyMover, type MoveEnds } from './key-mover.ts'
-import { countKeys, countSelected, keysInSlots } from './slot-commands.ts'
+import { countKeys, countSelected } from './slot-commands.ts'
+import { listNames, namesAtOnce } from '../slot-keys.ts'
 
 /** How many keys of one slot are fetched at once. */
 const FETCH_KEYS = 4000
@@ -37,14 +38,13 @@ export class SlotEmptier {
 
   private async moveSelected(source: TribNode, slots: readonly number[]): Promise<void> {
     const counts = await countSelected(source, slots)
-    const busy = slots.filter((_, i) => counts[i]! > 0)
-    if (busy.length === 0) return
-    const keys = await keysInSlots(
-      source,
-      busy,
-      busy.map(() => FETCH_KEYS),
+    const limits = new Map(
+      slots.flatMap((slot, i) => (counts[i]! > 0 ? [[slot, Math.min(counts[i]!, FETCH_KEYS)] as const] : [])),
     )
-    await (await this.keyMoverFor(source)).move(keys, { areLight: !busy.some((slot) => this.heavy.has(slot)) })
+    for await (const portion of listNames(source, limits, await namesAtOnce(source, limits))) {
+      const areLight = !portion.keys().some((slot) => this.heavy.has(slot))
+      await (await this.keyMoverFor(source)).move([...portion.values()], { areLight })
+    }
   }
 
   private async keyMoverFor(source: TribNode): Promise<KeyMover> {

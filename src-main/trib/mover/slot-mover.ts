@@ -1,5 +1,4 @@
 import type { NodeAddress } from '../../shared/address.ts'
-import { inEachDatabase } from '../databases.ts'
 import type { CopiedSlots } from '../operation/journal-record.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import { sortedRanges } from '../../shared/slots.ts'
@@ -9,7 +8,6 @@ import { serverFacts } from '../../client/server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 import { cancelDeadExports } from './atomic/dead-exports.ts'
 import { BigKeyWatch, refuseBigKeys } from './big-keys.ts'
-import { keySizes } from './key-sizes.ts'
 import { ChunkLimit } from './chunk-limit.ts'
 import { clockDifferenceMs } from './clock-difference.ts'
 import { clearUp } from './clear-up.ts'
@@ -19,9 +17,10 @@ import { tellNewOwner, tellOthers } from './hand-over.ts'
 import { migrationAddress, refuseOldAuthentication } from './migration-address.ts'
 import { waitForOldPackets } from './old-packets.ts'
 import { chunksOf, ChunkSize, type SlotChunk } from './slot-chunks.ts'
-import { countKeys, countSelected, keysInSlots } from './slot-commands.ts'
+import { countKeys, firstKeysInSlots } from './slot-commands.ts'
 import { SlotCopier } from './slot-copier.ts'
 import { SlotEmptier } from './slot-emptier.ts'
+import { SlotSizes } from './slot-sizes.ts'
 import { SlotStates } from './slot-states.ts'
 import { isStop, stoppedAtSafePoint, stoppedMove } from './stopping.ts'
 import { refuseFullTarget, tryTarget } from './target-probe.ts'
@@ -50,6 +49,7 @@ export class SlotMover {
   private readonly source: TribNode
   private readonly target: TribNode
   private readonly states: SlotStates
+  private readonly sizes: SlotSizes
   private readonly emptier: SlotEmptier
   /** Undefined if the user set a batch size for MIGRATE, or if the nodes' clocks can't be compared. */
   private readonly copier: SlotCopier | undefined
@@ -88,6 +88,7 @@ export class SlotMover {
     this.source = source
     this.target = target
     this.states = new SlotStates(source, target, move, context.signal)
+    this.sizes = new SlotSizes(source, move.slots, () => this.endIfStopped())
     this.emptier = new SlotEmptier({ source, target, targetAddress: facts.targetAddress }, context)
     this.guard = facts.guard
     this.sourceGuard = facts.sourceGuard
@@ -263,7 +264,7 @@ export class SlotMover {
     // Where a node evicts, it would do so for a large probe. The memory guard watches the room there.
     if (slot === undefined || this.context.meter.memoryGuard?.hasEvictingNode === true) return
     if (this.isTargetTried) return refuseFullTarget(this.target, slot)
-    const [keys = []] = await keysInSlots(this.source, [slot], [1])
+    const [keys = []] = await firstKeysInSlots(this.source, [slot], [1])
     if (keys[0] === undefined) return
     await tryTarget(this.source, this.target, slot, keys[0])
     this.isTargetTried = true
@@ -360,25 +361,13 @@ export class SlotMover {
    * @returns the slots that are too large to be copied
    */
   private async refuseBig(slots: readonly number[], watch: BigKeyWatch): Promise<ReadonlySet<number>> {
-    const large = new Set<number>()
-    if (!watch.isNeeded) return large
-    let chunkBytes = 0
-    for (const source of await inEachDatabase(this.source)) {
-      const counts = await countSelected(source, slots)
-      for (const [i, slot] of slots.entries()) {
-        if (counts[i] === 0) continue
-        await this.endIfStopped()
-        const [keys = []] = await keysInSlots(source, [slot], [counts[i]! + 16])
-        const sizes = await keySizes(source, keys)
-        const big = watch.bigOf(slot, keys, sizes)
-        if (big.length > 0 && !this.context.settings.moveBigKeys) throw refuseBigKeys(big, source.name)
-        const slotBytes = sizes.reduce((sum, size) => sum + size, 0)
-        if (slotBytes > MAX_COPIED_BYTES) large.add(slot)
-        chunkBytes += slotBytes
-      }
-    }
+    if (!watch.isNeeded) return new Set()
+    const sizes = await this.sizes.of(slots, watch)
+    const big = sizes.flatMap(([, { bigKeys }]) => bigKeys)
+    if (big.length > 0 && !this.context.settings.moveBigKeys) throw refuseBigKeys(big, this.source.name)
+    const chunkBytes = sizes.reduce((sum, [, { sizeBytes }]) => sum + sizeBytes, 0)
     if (chunkBytes > watch.limitBytes) for (const slot of slots) this.emptier.heavy.add(slot)
-    return large
+    return new Set(sizes.flatMap(([slot, { sizeBytes }]) => (sizeBytes > MAX_COPIED_BYTES ? [slot] : [])))
   }
 
   /**

@@ -3,7 +3,8 @@ import type { StepContext } from '../operation/operation-context.ts'
 import { BigValues } from '../preflight/big-values.ts'
 import { KeyMover } from './key-mover.ts'
 import { migrationAddress } from './migration-address.ts'
-import { countKeys, keysInSlots } from './slot-commands.ts'
+import { countKeys } from './slot-commands.ts'
+import { someKeysInSlot } from '../slot-keys.ts'
 
 const FETCH_KEYS = 1000
 
@@ -29,7 +30,7 @@ export async function gatherKeys(
       context,
     )
     for (;;) {
-      const [keys = []] = await keysInSlots(source, [slot], [FETCH_KEYS])
+      const keys = await someKeysInSlot(source, slot, FETCH_KEYS)
       if (keys.length === 0) break
       await big.refuseKeysAt(source, keys)
       await mover.move([keys])

@@ -1,6 +1,6 @@
 import type { TribNode } from '../trib-node.ts'
 import { keySizes } from './key-sizes.ts'
-import { keysInSlots } from './slot-commands.ts'
+import { firstKeysInSlots } from './slot-commands.ts'
 
 export interface SlotWithKeys {
   readonly slot: number
@@ -57,7 +57,7 @@ async function isSmallEnough(source: TribNode, crowded: SlotWithKeys): Promise<b
 }
 
 async function sampleSizes(source: TribNode, slots: readonly SlotWithKeys[]): Promise<number[]> {
-  const keys = await keysInSlots(
+  const keys = await firstKeysInSlots(
     source,
     slots.map(({ slot }) => slot),
     slots.map(() => Math.ceil(SAMPLE_KEYS / slots.length)),

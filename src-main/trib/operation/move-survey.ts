@@ -3,12 +3,13 @@ import type { BigKey } from '../event.ts'
 import { BigKeyWatch } from '../mover/big-keys.ts'
 import { keySizes } from '../mover/key-sizes.ts'
 import { offeredDialects } from '../mover/atomic/offered-dialect.ts'
-import { countKeys, keysInSlots } from '../mover/slot-commands.ts'
+import { countKeys, firstKeysInSlots } from '../mover/slot-commands.ts'
 import { canCopySlots } from '../mover/slot-copier.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 import { moveMs, type Load, type MovePace } from './move-pace.ts'
+import { someKeysInSlot } from '../slot-keys.ts'
 
 /** What moving some slots will cost, estimated beforehand. */
 export interface MoveEstimate {
@@ -75,7 +76,7 @@ async function sampleKeys(move: SlotMove, counts: readonly number[], source: Tri
   const full = move.slots.filter((_, i) => counts[i]! > 0)
   const step = Math.max(1, Math.floor(full.length / SAMPLE_SLOTS))
   const slots = full.filter((_, i) => i % step === 0).slice(0, SAMPLE_SLOTS)
-  const keys = await keysInSlots(
+  const keys = await firstKeysInSlots(
     source,
     slots,
     slots.map(() => Math.ceil(SAMPLE_KEYS / Math.max(1, slots.length))),
@@ -95,11 +96,13 @@ async function searchBigKeys(
 ): Promise<{ bigKeys: BigKey[]; isComplete: boolean }> {
   const endsAt = performance.now() + SEARCH_MS
   const bigKeys: BigKey[] = []
+  let isComplete = true
   for (const [i, slot] of move.slots.entries()) {
     if (counts[i] === 0) continue
     if (performance.now() > endsAt) return { bigKeys, isComplete: false }
-    const [keys = []] = await keysInSlots(source, [slot], [Math.min(counts[i]!, SEARCH_BATCH)])
+    const keys = await someKeysInSlot(source, slot, Math.min(counts[i]!, SEARCH_BATCH))
+    isComplete &&= keys.length >= counts[i]!
     bigKeys.push(...(await watch.find(source, slot, keys)))
   }
-  return { bigKeys, isComplete: counts.every((count) => count <= SEARCH_BATCH) }
+  return { bigKeys, isComplete }
 }

@@ -6,12 +6,14 @@ import { inEachDatabase } from '../databases.ts'
 import { preflightMessages } from '../messages/preflight.ts'
 import { mayHaveExpiries } from '../mover/far-expiries.ts'
 import { migrateCommand } from '../mover/migrate-command.ts'
-import { countKeys, countSelected, keysInSlots, sendInPortions } from '../mover/slot-commands.ts'
+import { countKeys, countSelected, sendInPortions } from '../mover/slot-commands.ts'
 import { canCopySlots } from '../mover/slot-copier.ts'
 import { forbidsRestoring } from '../mover/target-probe.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
+import { countsBySlot } from '../key-sample.ts'
+import { namesInSlots } from '../slot-keys.ts'
 
 /**
  * PTTL needs the right to read. TYPE passes with either right, and is there for a user who may not run PTTL. PEXPIRE needs the right to
@@ -34,9 +36,8 @@ export async function refuseForbiddenKeys(source: TribNode, target: TribNode, sl
   for (const node of [source, target]) if ((await firstForbidden(node, [''], 'read')) !== undefined) limited.push(node)
   if (limited.length === 0) return
   for (const database of await inEachDatabase(source)) {
-    const counts = await countSelected(database, slots)
-    for (const [i, slot] of slots.entries())
-      if (counts[i]! > 0) await refuseForbidden(limited, (await keysInSlots(database, [slot], [counts[i]!])).flat())
+    for await (const portion of namesInSlots(database, countsBySlot(slots, await countSelected(database, slots))))
+      await refuseForbidden(limited, [...portion.values()].flat())
   }
 }
 

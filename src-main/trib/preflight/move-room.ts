@@ -1,15 +1,17 @@
-import { countsBySlot } from '../key-sample.ts'
+import { countsBySlot, sampleNames } from '../key-sample.ts'
 import { preflightMessages } from '../messages/preflight.ts'
+import { keySizes } from '../mover/key-sizes.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import { countKeys } from '../mover/slot-commands.ts'
+import { refuseStopped } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { ComingMove, Finding } from './coming-move.ts'
 import { refuseLargerEncodings } from './encodings.ts'
 import {
+  bytesPerKey,
   keysToMeasure,
   refuseWithoutRoom,
   roomAt,
-  sizeOfKeys,
   smallestReplica,
   unknownRoom,
   unmeasuredWarning,
@@ -74,4 +76,28 @@ async function sizeOfMoves(moves: readonly ComingMove[], room: Room, signal: Abo
       signal,
     )
   return sizeBytes
+}
+
+/**
+ * The memory that a node's keys of some slots take, by MEMORY USAGE. A key that can't be measured counts with the node's bytes per key.
+ * @param counts how many keys the node has of each slot
+ * @param most above this many keys, a sample is measured
+ * @throws TribRefusal, ConnectFailure
+ */
+async function sizeOfKeys(
+  node: TribNode,
+  counts: ReadonlyMap<number, number>,
+  most: number,
+  signal: AbortSignal | undefined,
+): Promise<number> {
+  let [measuredCount, measuredBytes] = [0, 0]
+  for await (const { database, names } of sampleNames(node, counts, most)) {
+    refuseStopped(signal)
+    measuredCount += names.length
+    const sizes = await keySizes(database, names)
+    const usualBytes = sizes.includes(0) ? await bytesPerKey(node) : 0
+    for (const size of sizes) measuredBytes += size || usualBytes
+  }
+  const keyCount = [...counts.values()].reduce((sum, count) => sum + count, 0)
+  return Math.round(keyCount * (measuredBytes > 0 ? measuredBytes / measuredCount : await bytesPerKey(node)))
 }

@@ -1,9 +1,8 @@
 import { replyBytes } from '../../resp/reply-value.ts'
 import { infoFields } from '../../client/replies/info.ts'
 import { fieldMap } from '../../client/commands/key-spec.ts'
-import { sampleNames } from '../key-sample.ts'
-import { datasetBytes, keySizes, mayMeasureKeys } from '../mover/key-sizes.ts'
-import { refuseStopped, TribRefusal } from '../refusal.ts'
+import { datasetBytes, mayMeasureKeys } from '../mover/key-sizes.ts'
+import { TribRefusal } from '../refusal.ts'
 import { formatDecimalBytes } from '../../shared/format.ts'
 import type { Message } from '../../shared/message.ts'
 import { preflightMessages } from '../messages/preflight.ts'
@@ -129,30 +128,6 @@ export async function keysToMeasure(source: TribNode, freeBytes: number): Promis
   return Number((await memoryFacts(source))?.get('used_memory') ?? Infinity) <= freeBytes
     ? SAMPLE_KEYS
     : MAX_MEASURED_KEYS
-}
-
-/**
- * The memory that a node's keys of some slots take, by MEMORY USAGE. A key that can't be measured counts with the node's bytes per key.
- * @param counts how many keys the node has of each slot
- * @param most above this many keys, a sample is measured
- * @throws TribRefusal, ConnectFailure
- */
-export async function sizeOfKeys(
-  node: TribNode,
-  counts: ReadonlyMap<number, number>,
-  most: number,
-  signal: AbortSignal | undefined,
-): Promise<number> {
-  let [measuredCount, measuredBytes] = [0, 0]
-  for await (const { database, names } of sampleNames(node, counts, most)) {
-    refuseStopped(signal)
-    measuredCount += names.length
-    const sizes = await keySizes(database, names)
-    const usualBytes = sizes.includes(0) ? await bytesPerKey(node) : 0
-    for (const size of sizes) measuredBytes += size || usualBytes
-  }
-  const keyCount = [...counts.values()].reduce((sum, count) => sum + count, 0)
-  return Math.round(keyCount * (measuredBytes > 0 ? measuredBytes / measuredCount : await bytesPerKey(node)))
 }
 
 export async function bytesPerKey(node: TribNode): Promise<number> {

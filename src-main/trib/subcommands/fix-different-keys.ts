@@ -5,11 +5,12 @@ import { inEachDatabase } from '../databases.ts'
 import type { TribListener } from '../event.ts'
 import { keyLook } from '../key-look.ts'
 import { compareBusyKeys } from '../mover/busy-keys.ts'
-import { countKeys, keysInSlots } from '../mover/slot-commands.ts'
+import { countKeys } from '../mover/slot-commands.ts'
 import { slotsOf } from '../../shared/slots.ts'
 import type { SettleKeyStep, Step } from '../plan/step.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
+import { keysInSlots } from '../slot-keys.ts'
 
 export type Ask = (question: string) => Promise<string | undefined>
 

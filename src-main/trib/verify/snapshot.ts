@@ -3,10 +3,11 @@ import { keySlot } from '../../shared/key-slot.ts'
 import { inEachDatabase, keyCountOf } from '../databases.ts'
 import { librariesIfListed } from '../function-libraries.ts'
 import { countsBySlot, lookAtKeys, sampleKeys, type SampledKey } from '../key-sample.ts'
-import { countKeys, keysInSlots } from '../mover/slot-commands.ts'
+import { countKeys } from '../mover/slot-commands.ts'
 import { readNodeKeys, strayCountOf, type NodeKeys } from '../node-keys.ts'
 import { slotsOf } from '../../shared/slots.ts'
 import type { NodeView, TribNode } from '../trib-node.ts'
+import { keysInSlots } from '../slot-keys.ts'
 
 /** A node whose keys count: a primary, or the replica of one that is gone. */
 export interface Holder extends NodeView {

@@ -91,3 +91,19 @@ function keyCountOf(words: string[]): number {
   const more = /^\.\.\. \((\d+) more/.exec(words.at(-1))
   return words.length - words.indexOf('KEYS') - 1 + (more === null ? 0 : Number(more[1]) - 1)
 }
+
+it
+  .skipIf(isKindMissing('redis-server', 'limits on requests'))
+  .each(['proto-max-bulk-len', 'client-query-buffer-limit'])(
+  'a string that fits the target’s %s only when it is compressed moves',
+  async (setting) => {
+    const { cluster, source, target } = await threePrimaries('redis-server')
+    await fillSlots(source, [3300], 100)
+    await source.call('setrange', '{b}bits', 2_000_000, 'x')
+    await target.call('config', 'set', setting, '1mb')
+    expectSuccess(
+      await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1], '--ranges', '3300', '--yes'),
+    )
+    expect(await sizesOf(source, target)).toEqual([0, 101])
+  },
+)

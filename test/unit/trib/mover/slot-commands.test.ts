@@ -3,7 +3,7 @@ import {
   countKeys,
   countSelected,
   isOnlyWithMasters,
-  keysInSlots,
+  firstKeysInSlots,
   setEverySlot,
   setSlots,
   textOrRefuse,
@@ -140,7 +140,7 @@ describe('the keys of slots', () => {
     const cluster = ModelCluster.start(SLOTS)
     cluster.fill([1, 2])
     const listed = [cluster.source.keysIn(2).slice(0, 3), cluster.source.keysIn(1), []]
-    expect(await keysInSlots(await cluster.node(cluster.source), [2, 1, 0], [3, 1000, 5])).toEqual(listed)
+    expect(await firstKeysInSlots(await cluster.node(cluster.source), [2, 1, 0], [3, 1000, 5])).toEqual(listed)
   })
 
   it.each([
@@ -149,13 +149,13 @@ describe('the keys of slots', () => {
       'GETKEYSINSLOT',
       failed('ERR no'),
       'ERR no',
-      async (...[node, slots]: Parameters<typeof countSelected>) => keysInSlots(node, slots, [1]),
+      async (...[node, slots]: Parameters<typeof countSelected>) => firstKeysInSlots(node, slots, [1]),
     ],
     [
       'GETKEYSINSLOT',
       5,
       'a reply of type integer',
-      async (...[node, slots]: Parameters<typeof countSelected>) => keysInSlots(node, slots, [1]),
+      async (...[node, slots]: Parameters<typeof countSelected>) => firstKeysInSlots(node, slots, [1]),
     ],
   ])('are not taken for none when %s fails', async (command, reply, words, ask) => {
     const cluster = ModelCluster.start(SLOTS)
@@ -214,5 +214,5 @@ it('nil is read as an empty text', async () => {
   const cluster = ModelCluster.start(SLOTS)
   const node = await cluster.node(cluster.source)
   cluster.source.when(/GETKEYSINSLOT/, () => [null])
-  expect([await keysInSlots(node, [1], [1]), textOrRefuse({ type: 'nil' }, node, 'TYPE')]).toEqual([[['']], ''])
+  expect([await firstKeysInSlots(node, [1], [1]), textOrRefuse({ type: 'nil' }, node, 'TYPE')]).toEqual([[['']], ''])
 })

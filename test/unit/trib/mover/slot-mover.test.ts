@@ -116,7 +116,7 @@ describe('a slot', () => {
     await cluster.move(SLOTS)
     expectMoved(cluster, first)
     expectMoved(cluster, other, 5)
-    expect(cluster.source.heardOf(/GETKEYSINSLOT \d 4000/).map((command) => command.split(' ')[2])).toEqual([
+    expect(cluster.source.heardOf(/GETKEYSINSLOT \d (?!1$)/).map((command) => command.split(' ')[2])).toEqual([
       '1',
       '2',
       '2',
@@ -272,6 +272,6 @@ describe('a move', () => {
     cluster.fill([1])
     cluster.fill([REST], 5)
     await cluster.move(SLOTS)
-    expect(slotsIn(cluster.source.heardOf(/GETKEYSINSLOT \d 4000/))).toEqual([1])
+    expect(slotsIn(cluster.source.heardOf(/GETKEYSINSLOT \d (?!1$)/))).toEqual([1])
   })
 })

@@ -1,0 +1,86 @@
+import { expect, it, onTestFinished } from 'vitest'
+import { keysInSlots } from '../../../../src-main/trib/slot-keys.ts'
+import { TribNode } from '../../../../src-main/trib/trib-node.ts'
+import { tagOfSlot } from '../../../tools/support/people-data/slot-tags.ts'
+import type { TestNode } from '../../../tools/support/redis-nodes.ts'
+import { isKindMissing } from '../../../tools/support/server-kinds.ts'
+import { variants } from '../../../tools/support/tier.ts'
+import { itOn } from '../on-kinds.ts'
+import type { TribCluster } from '../trib-cluster.ts'
+import { sizesOf, threePrimaries } from './filled-cluster.ts'
+import { expectSuccess, openSlots, slotRun } from './move-lab.ts'
+
+const KINDS = variants(['redis-6.2', 'redis-server', 'redis-8.8', 'valkey-9'], 'redis-server', 'valkey-9')
+const itOnRedis = it.skipIf(isKindMissing('redis-server', 'slots with many keys'))
+const numberAt = async (node: TestNode, field: string): Promise<number> =>
+  Number(new RegExp(`${field}[:=](\\d+)`).exec(await node.text('info', 'all'))?.[1] ?? 0)
+const reshard = (cluster: TribCluster, ranges: string, ...options: string[]) =>
+  cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1], '--ranges', ranges, '--yes', ...options)
+
+async function populate(node: TestNode, slots: readonly number[], keyCount: number, nameBytes: number): Promise<void> {
+  for (const slot of slots) {
+    const pairs = slotRun(0, keyCount).map((i) => [`{${tagOfSlot(slot)}}${i}`.padEnd(nameBytes, 'n'), 'value'])
+    for (let at = 0; at < keyCount; at += 250) await node.call('mset', ...pairs.slice(at, at + 250).flat())
+  }
+}
+
+/** A node evicts only at a command, so a client keeps sending some. */
+async function leaveRoom(node: TestNode, freeBytes: number): Promise<void> {
+  await node.call('config', 'set', 'maxmemory-policy', 'allkeys-lru')
+  await node.call('config', 'set', 'maxmemory', (await numberAt(node, 'used_memory')) + freeBytes)
+  let isOver = false
+  const asking = (async () => {
+    while (!isOver) await node.call('ping')
+  })()
+  onTestFinished(() => ((isOver = true), asking))
+}
+
+itOn(KINDS, 'a source evicts nothing for the names of a slot, also in the check for big keys: %s', async (kind) => {
+  const { cluster, source, target } = await threePrimaries(kind)
+  await populate(source, [3300], 8000, 1000)
+  // With this, the node has more data than one big key.
+  await source.call('setrange', `{${tagOfSlot(0)}}`, 40_000_000, 'x')
+  await leaveRoom(source, 2_500_000)
+  expectSuccess(await reshard(cluster, '3300', '--migration', 'keys'))
+  expect([await numberAt(source, 'evicted_keys'), await sizesOf(source, target)]).toEqual([0, [1, 8000]])
+})
+
+itOnRedis('nor for those of several slots that would each fit', async () => {
+  const { cluster, source, target } = await threePrimaries('redis-server')
+  await populate(source, slotRun(0, 16), 250, 1000)
+  await leaveRoom(source, 1_500_000)
+  expectSuccess(await reshard(cluster, '0-15'))
+  expect([await numberAt(source, 'evicted_keys'), await sizesOf(source, target)]).toEqual([0, [0, 4000]])
+})
+
+itOnRedis('one scan finds a big key in the last of several slots that are too large to be listed', async () => {
+  const { cluster, source, target } = await threePrimaries('redis-server')
+  await populate(source, [1, 2], 110_000, 10)
+  await source.call('setrange', `{${tagOfSlot(2)}}big`, 40_000_000, 'x')
+  const { code, stderr } = await reshard(cluster, '1-2')
+  expect([code, stderr, await openSlots([source, target])]).toEqual([1, expect.stringContaining('}big"'), []])
+  // A page has 500 keys.
+  expect(await numberAt(source, 'cmdstat_scan:calls')).toBeLessThan(480)
+})
+
+itOn(KINDS, 'the names of slots are complete, or as many as were asked for: %s', async (kind) => {
+  const { source } = await threePrimaries(kind)
+  await populate(source, [1, 2], 3000, 200)
+  await populate(source, [3], 10, 200)
+  await leaveRoom(source, 1_500_000)
+  const node = await TribNode.connect({ host: '127.0.0.1', port: source.port }, {})
+  onTestFinished(() => node.close())
+  const names = await keysInSlots(node, [1, 2, 3, 4], [3000, 2000, 5000, 5000])
+  expect([names.map(({ length }) => length), await numberAt(source, 'evicted_keys')]).toEqual([[3000, 2000, 10, 0], 0])
+})
+
+itOnRedis('without SCAN, only a node that evicts nothing lists a large slot', async () => {
+  const { source } = await threePrimaries('redis-server')
+  await populate(source, [1], 101_000, 10)
+  await source.call('acl', 'setuser', 'default', '-scan')
+  const node = await TribNode.connect({ host: '127.0.0.1', port: source.port }, {})
+  onTestFinished(() => node.close())
+  expect((await keysInSlots(node, [1], [200_000]))[0]).toHaveLength(101_000)
+  await leaveRoom(source, 1_500_000)
+  await expect(keysInSlots(node, [1], [200_000])).rejects.toThrow(/SCAN.*NOPERM/)
+})
