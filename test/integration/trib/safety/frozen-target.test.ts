@@ -53,6 +53,15 @@ async function resumed(cluster: TribCluster, stderr: string): Promise<void> {
   expectSuccess(await cluster.trib('resume', operationIn(stderr)))
 }
 
+const logAllCommands = (node: TestNode): Promise<unknown> =>
+  node.call('config', 'set', 'slowlog-log-slower-than', 0, 'slowlog-max-len', 10_000)
+
+/** The latest comes first. */
+async function migrateTimeoutsAt(source: TestNode): Promise<string[]> {
+  const entries = (await source.call('slowlog', 'get', 10_000)) as [number, number, number, string[]][]
+  return entries.flatMap(([, , , words]) => (words[0] === 'MIGRATE' && words.at(-1) !== 'KEYS' ? [words[5]!] : []))
+}
+
 describe('a target that wakes up after its replica has replaced it', () => {
   itOn(variants(['redis-7.4', 'valkey-9.0'], 'valkey-9.0'), 'costs no key of a move at %s', async (kind) => {
     const { cluster, target, replica } = await fivePrimaries(kind)
@@ -109,9 +118,15 @@ describe('a target that wakes up after its replica has replaced it', () => {
       let moving: Promise<Finished>
       const { cluster, target, replica } = await fivePrimaries(kind, async (early) => {
         await writeMixed(early.nodes[0]!, namesIn(1000, KEY_COUNT))
+        await logAllCommands(early.nodes[0]!)
         moving = (await startMove(early, '0-999', '--throttle', '600', '--pipeline', '100')).ended
         await until('keys arrive', async () => (await sizesOf(early.nodes[1]!))[0]! > 0)
       })
+      await until(
+        'MIGRATE ends before a failover could',
+        async () => (await migrateTimeoutsAt(cluster.nodes[0]!))[0] === '1500',
+        5000,
+      )
       await replaceMeanwhile(target, replica)
       const { stderr } = await moving
       await until(
@@ -184,7 +199,7 @@ it.skipIf(!has('redis-7.4'))(
     const { cluster, target } = await fivePrimaries('redis-7.4')
     const source = cluster.nodes[0]!
     await fillSlots(source, [0], 30)
-    await source.call('config', 'set', 'slowlog-log-slower-than', 0, 'slowlog-max-len', 10_000)
+    await logAllCommands(source)
     await target.call('acl', 'setuser', 'default', '-config')
     expectSuccess(
       await cluster.trib(
@@ -199,13 +214,6 @@ it.skipIf(!has('redis-7.4'))(
         '5',
       ),
     )
-    const commands = ((await source.call('slowlog', 'get', 10_000)) as [number, number, number, string[]][]).map(
-      (entry) => entry[3],
-    )
-    expect([
-      ...new Set(
-        commands.filter((words) => words[0] === 'MIGRATE' && words.at(-1) !== 'KEYS').map((words) => words[5]),
-      ),
-    ]).toEqual(['1500'])
+    expect([...new Set(await migrateTimeoutsAt(source))]).toEqual(['1500'])
   },
 )
