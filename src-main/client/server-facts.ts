@@ -34,6 +34,8 @@ export interface ServerFacts {
    * they don't fit into the buffer that it has (valkey#3283).
    */
   readonly mostMigrationRanges: number
+  /** Whether MEMORY USAGE leaves out a key's name, unless that shares a small allocation with its value. Valkey 8.1 does. */
+  readonly omitsNamesInSizes: boolean
   /** Whether it is an embedded node. */
   readonly isOurs: boolean
   /** Make and version, as `Valkey 9.0.3`. Undefined if INFO is forbidden. */
@@ -93,6 +95,7 @@ export function readServerFacts(infoServer: string): ServerFacts {
     takesUnclaimedImports: !isRedisOrOurs,
     keepsDoubts: redisVersion !== undefined && redisVersion >= 7_000_012 && redisVersion <= 7_002_001,
     mostMigrationRanges: isRedisOrOurs || (valkeyVersion ?? 0) >= 9_001_000 ? Infinity : SAFE_RANGE_COUNT,
+    omitsNamesInSizes: valkeyVersion !== undefined && valkeyVersion >= 8_001_000 && valkeyVersion < 9_000_000,
     isOurs: fields.get('server_name') === 'slotscope',
   }
 }

@@ -1,13 +1,14 @@
 import { infoFields } from '../client/replies/info.ts'
 import type { Bytes } from '../shared/bytes.ts'
 import type { RespValue } from '../resp/reply-value.ts'
-import { scanNode } from '../client/scan.ts'
+import type { Send } from '../client/node-connection.ts'
+import { FittingCount, scanNode } from '../client/scan.ts'
 import { tribMessages } from './messages/trib.ts'
 import { commandFailed, LONG_TIMEOUT_MS } from './mover/slot-commands.ts'
 import { TribRefusal } from './refusal.ts'
 import type { TribNode } from './trib-node.ts'
 
-export const SCAN_KEYS = 500
+const SCAN_KEYS = 500
 const RECENT_KEYS = 200_000
 
 /**
@@ -25,11 +26,13 @@ export async function* scanKeys(node: TribNode): AsyncGenerator<readonly Bytes[]
 }
 
 /** The same without the check of their number, which fails at a replica that still counts expired keys. */
-export async function* listedKeys(node: TribNode, type?: Bytes, count = SCAN_KEYS): AsyncGenerator<readonly Bytes[]> {
+export async function* listedKeys(node: TribNode, type?: Bytes): AsyncGenerator<readonly Bytes[]> {
   const refuse = (reply: RespValue): never => {
     throw commandFailed(node, 'SCAN', reply)
   }
-  for await (const { keys } of scanNode((args) => node.send(args, LONG_TIMEOUT_MS), { count, type }, refuse)) yield keys
+  const send: Send = (args) => node.send(args, LONG_TIMEOUT_MS)
+  const count = await FittingCount.upTo(SCAN_KEYS, send)
+  for await (const { keys } of scanNode(send, { count, type }, refuse)) yield keys
 }
 
 /** SCAN names keys again when a table shrinks, and only those near its cursor. So it is enough to remember the last ones. */

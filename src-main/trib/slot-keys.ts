@@ -1,11 +1,12 @@
+import { NAME_FRAME_BYTES } from '../client/scan.ts'
 import type { Bytes } from '../shared/bytes.ts'
 import { greatest } from '../shared/extremes.ts'
 import { keySlot } from '../shared/key-slot.ts'
-import { listedKeys, SCAN_KEYS } from './key-scan.ts'
+import { listedKeys } from './key-scan.ts'
 import { portionsOf } from './mover/brief-portions.ts'
 import { countSelected, firstKeysInSlots } from './mover/slot-commands.ts'
-import { RESERVE_BYTES } from './preflight/room.ts'
-import { readableBytes } from './read-portions.ts'
+import { memoryFacts, RESERVE_BYTES, roomIn } from './preflight/room.ts'
+import { readableBytes, replyLimitBytes, SHARE_OF_ROOM } from './read-portions.ts'
 import type { TribNode } from './trib-node.ts'
 
 /*
@@ -17,9 +18,6 @@ import type { TribNode } from './trib-node.ts'
 const MAX_NAMES = 100_000
 /** This many are listed without a look at the node's memory. */
 const FEW_NAMES = 32
-/** The plan warns of a node with less room than its reserve. */
-const MIN_REPLY_BYTES = RESERVE_BYTES / 8
-const FRAME_BYTES = 8
 
 /** How many names are wanted of each slot. */
 export type SlotLimits = ReadonlyMap<number, number>
@@ -53,7 +51,7 @@ export async function* namesInSlots(node: TribNode, limits: SlotLimits): AsyncGe
     ),
   )
   yield* listNames(node, new Map([...limits].filter(([slot]) => !crowded.has(slot))), mostNames)
-  yield* scanNames(node, crowded, mostNames)
+  yield* scanNames(node, crowded)
 }
 
 /** For a caller that can do with fewer keys than the limit. @throws TribRefusal, ConnectFailure */
@@ -66,13 +64,20 @@ export async function someKeysInSlot(node: TribNode, slot: number, limit: number
 export async function namesAtOnce(node: TribNode, limits: SlotLimits): Promise<number> {
   const wanted = [...limits.keys()].filter((slot) => limits.get(slot)! > 0)
   const isFew = limits.values().reduce((sum, limit) => sum + limit, 0) <= FEW_NAMES
-  const mostBytes = isFew ? Infinity : await readableBytes(node)
+  const mostBytes = isFew ? Infinity : await nameBytesAt(node)
   if (mostBytes === Infinity) return MAX_NAMES
   const sampled = wanted.filter((_, i) => i % Math.ceil(wanted.length / FEW_NAMES) === 0)
   const shares = sampled.map(() => Math.ceil(FEW_NAMES / sampled.length))
   const lengths = (await firstKeysInSlots(node, sampled, shares)).flat().map(({ length }) => length)
-  const fitting = Math.max(MIN_REPLY_BYTES, mostBytes) / (greatest([0, ...lengths]) + FRAME_BYTES)
+  const fitting = mostBytes / (greatest([0, ...lengths]) + NAME_FRAME_BYTES)
   return Math.min(MAX_NAMES, Math.ceil(fitting))
+}
+
+/** A full node that evicts nothing refuses clients' writes instead. One that doesn't tell its room may be full. */
+async function nameBytesAt(node: TribNode): Promise<number> {
+  const [facts, limitBytes] = await Promise.all([memoryFacts(node), replyLimitBytes(node)])
+  const freeBytes = facts === undefined ? 0 : (roomIn(facts)?.freeBytes ?? Infinity)
+  return Math.max(RESERVE_BYTES, Math.min(freeBytes, limitBytes)) * SHARE_OF_ROOM
 }
 
 /** By GETKEYSINSLOT, and no more than `mostNames` of a slot. @throws TribRefusal, ConnectFailure */
@@ -86,15 +91,15 @@ export async function* listNames(node: TribNode, limits: SlotLimits, mostNames: 
 }
 
 /**
- * By one SCAN of the node, which ends early if all limits are reached. For a user who may not scan, a node that evicts nothing lists
- * each slot in one reply.
+ * By one SCAN of the node, which ends early if all limits are reached. For a user who may not scan, a node that is not known to evict
+ * lists each slot in one reply.
  * @throws TribRefusal, ConnectFailure
  */
-export async function* scanNames(node: TribNode, limits: SlotLimits, mostNames: number): AsyncGenerator<SlotNames> {
+export async function* scanNames(node: TribNode, limits: SlotLimits): AsyncGenerator<SlotNames> {
   if (limits.size === 0) return
   if (!(await mayScan(node)) && (await readableBytes(node)) === Infinity) return yield* listWhole(node, limits)
   const left = new Map(limits)
-  for await (const keys of listedKeys(node, undefined, Math.min(SCAN_KEYS, mostNames))) {
+  for await (const keys of listedKeys(node)) {
     const portion = new Map<number, Bytes[]>()
     for (const [slot, names] of Map.groupBy(keys, keySlot)) {
       const leftCount = left.get(slot)

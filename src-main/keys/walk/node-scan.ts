@@ -7,7 +7,7 @@ import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.t
 import { sameAddress } from '../../shared/address.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
 import type { NodeConnection, Send } from '../../client/node-connection.ts'
-import { scanPage } from '../../client/scan.ts'
+import { FittingCount, scanPage } from '../../client/scan.ts'
 import { AppError } from '../../shared/error.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
@@ -47,7 +47,9 @@ export class NodeScan {
   readonly #scan: Send
   #connection: NodeConnection | undefined
   #cursor: Bytes = '0'
-  #stepCount = 0
+  #count: FittingCount | undefined
+  /** The sum of all COUNTs so far. */
+  #askedCount = 0
   /** SCAN knows TYPE from Redis 6 on. */
   #canScanForType: boolean
 
@@ -61,7 +63,7 @@ export class NodeScan {
   }
 
   get doneShare(): number {
-    return this.isDone ? 1 : Math.min(0.99, (this.#stepCount * KEYS_A_STEP) / Math.max(1, this.keyCount ?? Infinity))
+    return this.isDone ? 1 : Math.min(0.99, this.#askedCount / Math.max(1, this.keyCount ?? Infinity))
   }
 
   /** The matching keys of the next step; often none. @throws ConnectFailure, ScanRefusal */
@@ -73,12 +75,14 @@ export class NodeScan {
     }
     const { pattern, type } = this.#filter
     const withType = type !== undefined && this.#canScanForType
+    this.#count ??= await FittingCount.upTo(KEYS_A_STEP, this.#scan)
+    const askedCount = this.#count.current
     const page = await scanPage(this.#scan, this.#cursor, {
-      count: KEYS_A_STEP,
+      count: this.#count,
       pattern: pattern === '' ? undefined : bytesFromExact(pattern),
       type: withType ? type : undefined,
     })
-    if (!('rejected' in page)) return this.#finish(await this.#matching(page.keys, withType), page.cursor)
+    if (!('rejected' in page)) return this.#finish(await this.#matching(page.keys, withType), page.cursor, askedCount)
     const { rejected } = page
     if (rejected.type !== 'error') throw new ScanRefusal(localError(clientMessages.badScanReply))
     if (!withType || !/^ERR (syntax|unknown type)/.test(rejected.message)) throw new ScanRefusal(rejected)
@@ -86,9 +90,9 @@ export class NodeScan {
     return []
   }
 
-  #finish(keys: Bytes[], cursor: Bytes): Bytes[] {
+  #finish(keys: Bytes[], cursor: Bytes, askedCount = 0): Bytes[] {
     this.#cursor = cursor
-    this.#stepCount++
+    this.#askedCount += askedCount
     this.isDone = cursor === '0'
     return keys
   }

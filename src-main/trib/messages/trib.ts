@@ -62,7 +62,8 @@ export const tribMessages = defineMessages('trib', {
   logNotWritable: (reason: string) => `The log of this operation cannot be written: ${reason}`,
   foreignSuccessor: (node: string, successor: string) => [
     `[ERR] Node ${node} has been replaced by ${successor}, which was not its replica when this move was planned. Its keys can't be verified.`,
-    `      Fail back first: slotscope trib failover ${node}`,
+    '      If a slot is open, run slotscope trib fix, so that clients reach all keys.',
+    `      Then fail back, to go on: slotscope trib failover ${node}`,
   ],
   noSuccessorYet: (node: string) => `${node} does not answer, and no replica has taken its place yet.`,
   beingRolledBack: (operationId: string) =>

@@ -1,4 +1,5 @@
 import { infoFields } from '../../client/replies/info.ts'
+import { serverFacts } from '../../client/server-facts.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -12,6 +13,9 @@ const MAX_SAMPLES = '1000000'
 /** Keys that seem this large together are measured in one write, during which the server serves nobody else. */
 const BYTES_AT_ONCE = 8_000_000
 const STRING_OVERHEAD_BYTES = 48
+/** A string that takes no more, with its name and its header, is one allocation. */
+const EMBEDDED_BYTES = 64
+const EMBEDDED_NAME_BYTES = 40
 
 /**
  * Sizes of the keys by MEMORY USAGE, in their order. By default a server judges by five elements, and may miss most of a key. So that estimate
@@ -42,7 +46,14 @@ export async function keySizes(node: TribNode, keys: readonly Bytes[]): Promise<
     )
     for (const [i, at] of positions.entries()) sizes[at] = numberIn(measured[i]!) || sizes[at]!
   }
-  return sizes
+  return isAllowed && keys.length > 0 && (await serverFacts(node)).omitsNamesInSizes ? withNames(sizes, keys) : sizes
+}
+
+function withNames(sizes: readonly number[], keys: readonly Bytes[]): number[] {
+  return sizes.map((size, i) => {
+    const nameBytes = keys[i]!.length
+    return size === 0 || (size <= EMBEDDED_BYTES && nameBytes <= EMBEDDED_NAME_BYTES) ? size : size + nameBytes
+  })
 }
 
 /** @throws ConnectFailure */

@@ -1,9 +1,10 @@
 import { replyBytes } from '../../resp/reply-value.ts'
-import { greatest, least } from '../../shared/extremes.ts'
+import { greatest } from '../../shared/extremes.ts'
 import type { StepContext } from '../operation/operation-context.ts'
-import { settingOf, settingsOf } from '../node-settings.ts'
+import { settingsOf } from '../node-settings.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import { roomAt } from '../preflight/room.ts'
+import { replyLimitBytes } from '../read-portions.ts'
 import { mayDeleteKeys } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
 import { countKeys, LONG_TIMEOUT_MS } from './slot-commands.ts'
@@ -134,15 +135,6 @@ async function hasRoomForReplies(source: TribNode, mostBytes: number): Promise<b
   const [room, limitBytes] = await Promise.all([roomAt(source), replyLimitBytes(source)])
   if (limitBytes < mostBytes) return false
   return room === undefined || room.freeBytes >= 2 * Math.min(mostBytes, room.limitBytes - room.freeBytes)
-}
-
-/** The size of its replies at which a node may close a connection. A share of `maxmemory` counts as the smallest. */
-async function replyLimitBytes(node: TribNode): Promise<number> {
-  const [ofOne = '', ofAll = ''] = await Promise.all(
-    ['client-output-buffer-limit', 'maxmemory-clients'].map((name) => settingOf(node, name)),
-  )
-  const limits = [...(/^normal (\d+) (\d+)/.exec(ofOne)?.slice(1) ?? []), ofAll]
-  return least([Infinity, ...limits.map((text) => parseInt(text)).filter((bytes) => bytes > 0)])
 }
 
 /**

@@ -79,7 +79,7 @@ export class SlotSizes {
     const counts = await countInPortions(node, coming)
     const slots = [...crowded, ...coming.filter((_, i) => counts[i]! > mostNames * SCANNED_SHARE)]
     const limits: SlotLimits = new Map(slots.map((slot) => [slot, Infinity]))
-    const found = await this.measure(node, scanNames(node, limits, mostNames), watch)
+    const found = await this.measure(node, scanNames(node, limits), watch)
     const sizes = new Map(slots.map((slot) => [slot, found.get(slot) ?? { sizeBytes: 0, bigKeys: [] }]))
     const nowMs = performance.now()
     this.scans.set(node.database, {

@@ -1,6 +1,6 @@
 import { type CodedMessage, type Message, isCoded } from '../../shared/message.ts'
 import type { Verified } from '../event.ts'
-import type { OperationPlan } from '../plan/operation-plan.ts'
+import type { OperationPlan, PlannedNode } from '../plan/operation-plan.ts'
 import type { SlotRange } from '../../shared/slots.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 
@@ -31,6 +31,8 @@ export type JournalRecord =
   | ({ readonly record: 'slots'; readonly step: number; readonly ranges: readonly SlotRange[] } & Partial<CopiesMark>)
   /** Slots of the step's last mark of which that node has the keys themselves from now on. Earlier releases did not write it. */
   | { readonly record: 'opened'; readonly step: number; readonly ranges: readonly SlotRange[] }
+  /** A replica that has joined since the plan was made. Earlier releases did not write it. */
+  | { readonly record: 'replica'; readonly node: PlannedNode }
   | { readonly record: 'done'; readonly step: number }
   | { readonly record: 'resumed'; readonly pid: number; readonly at: string }
   | { readonly record: 'rolling-back'; readonly pid: number; readonly at: string }
@@ -81,6 +83,7 @@ export interface CopiedSlots {
 
 /** How far an operation got, according to its journal. */
 export interface JournalState {
+  /** Its plan also has the replicas that have joined since, for any of them may have taken over. */
   readonly header: JournalHeader
   readonly begun: ReadonlySet<number>
   readonly done: ReadonlySet<number>
@@ -105,6 +108,21 @@ export function readJournalText(text: string): JournalState | undefined {
   const lines = text.split('\n').slice(0, -1)
   const header = parse<JournalHeader>(lines[0] ?? '')
   if (header?.record !== 'operation') return undefined
+  const records = lines.slice(1).map((line) => parse<JournalRecord>(line))
+  return { header: withLateReplicas(header, records), ...progressBy(records, header) }
+}
+
+function withLateReplicas(header: JournalHeader, records: readonly (JournalRecord | undefined)[]): JournalHeader {
+  const late = records.flatMap((record) => (record?.record === 'replica' ? [record.node] : []))
+  if (late.length === 0) return header
+  const nodes = new Map([...header.plan.nodes, ...late].map((node) => [node.nodeId, node]))
+  return { ...header, plan: { ...header.plan, nodes: [...nodes.values()] } }
+}
+
+function progressBy(
+  records: readonly (JournalRecord | undefined)[],
+  header: JournalHeader,
+): Omit<JournalState, 'header'> {
   const begun = new Set<number>()
   const done = new Set<number>()
   const undone = new Set<number>()
@@ -115,8 +133,7 @@ export function readJournalText(text: string): JournalState | undefined {
   let endedAt: string | undefined
   let failure: Failure | undefined
   let verified: Verified | undefined
-  for (const line of lines.slice(1)) {
-    const record = parse<JournalRecord>(line)
+  for (const record of records) {
     switch (record?.record) {
       case 'begin':
         begun.add(record.step)
@@ -159,7 +176,7 @@ export function readJournalText(text: string): JournalState | undefined {
         break
     }
   }
-  return { header, begun, done, undone, slots, copies, isRollingBack, outcome, endedAt, ...causeOf(failure), verified }
+  return { begun, done, undone, slots, copies, isRollingBack, outcome, endedAt, ...causeOf(failure), verified }
 }
 
 function causeOf(failure: Failure | undefined): Pick<JournalState, 'failure' | 'isStopped'> {

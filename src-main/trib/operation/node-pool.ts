@@ -15,12 +15,14 @@ import { tribMessages } from '../messages/trib.ts'
 export class NodePool {
   private readonly planned: Map<string, PlannedNode>
   private readonly observedIds = new Set<string>()
+  private readonly lateReplicas = new Map<string, PlannedNode>()
   private readonly open = new ConnectionPool<TribNode>()
   private readonly access: NodeAccess
   private readonly seeds: readonly NodeAddress[]
   private readonly addresses: PresentAddresses
   private readonly onSent: SentListener | undefined
   private mark: string | undefined
+  private onLateReplica: ((node: PlannedNode) => void) | undefined
 
   /**
    * @param access with the node that the user has named just now, if any
@@ -38,25 +40,42 @@ export class NodePool {
     this.onSent = onSent
   }
 
-  /** For a node that the plan does not name. */
-  add(node: PlannedNode): void {
-    this.planned.set(node.nodeId, node)
-    this.observedIds.delete(node.nodeId)
-  }
-
   /**
-   * Lets `get` reach a node that has joined during the run. It becomes no member, since the verification's snapshot lacks it.
+   * Lets `get` reach a node that has joined since the plan was made. It is no member yet, since the checks of this run have begun without it.
    * @param from the node that has listed it
    * @returns false if it is unknown and doesn't answer
    */
   async observe(line: ClusterNodeLine, from: NodeAddress): Promise<boolean> {
-    if (this.planned.has(line.nodeId)) return true
+    const { nodeId } = line
+    // One that was no replica yet may be one now.
+    if (this.planned.has(nodeId) && (!this.observedIds.has(nodeId) || this.lateReplicas.has(nodeId))) return true
     const found = await loadOther(line, from, this.access)
     if (!('node' in found)) return false
     found.node.close()
-    this.planned.set(line.nodeId, plannedNode(found))
-    this.observedIds.add(line.nodeId)
+    const primary = this.planned.get(found.myself.primaryId ?? '')
+    const node = { ...plannedNode(found), primaryId: primary?.primaryId ?? primary?.nodeId }
+    this.planned.set(nodeId, node)
+    this.observedIds.add(nodeId)
+    if (primary === undefined) return true
+    this.lateReplicas.set(nodeId, node)
+    this.onLateReplica?.(node)
     return true
+  }
+
+  /** Makes members of the replicas that were observed. */
+  admitLateReplicas(): void {
+    for (const nodeId of this.lateReplicas.keys()) this.observedIds.delete(nodeId)
+  }
+
+  /** Tells of the replicas that have been observed, and of each further one, until it is called without a listener. */
+  tellLateReplicas(listener?: (node: PlannedNode) => void): void {
+    this.onLateReplica = listener
+    for (const node of this.lateReplicas.values()) listener?.(node)
+  }
+
+  /** Those of the plan, and those that were observed. */
+  replicaIdsOf(primaryId: string): string[] {
+    return [...this.planned.values()].flatMap((node) => (node.primaryId === primaryId ? [node.nodeId] : []))
   }
 
   /** From now on, new connections are named after the operation. */

@@ -1,13 +1,16 @@
 import { slotsOf } from '../../shared/slots.ts'
+import { withTimeout } from '../../shared/timeout.ts'
 import { tribMessages } from '../messages/trib.ts'
 import type { MoveSlotsStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import { unlessGone } from '../verify/holders.ts'
+import { observeLateReplicas } from './late-replicas.ts'
 import type { OperationContext } from './operation-context.ts'
 import { waitFor } from './wait-joined.ts'
 
 /** An election takes a few node timeouts. */
 const TAKEOVER_MS = 60_000
+const GOSSIP_MS = 1000
 
 type Nodes = Pick<OperationContext, 'nodes' | 'onEvent' | 'signal'>
 
@@ -20,13 +23,8 @@ export async function presentPrimary(nodeId: string, context: Nodes, takeoverMs 
   try {
     return await primaryOf(nodeId, context)
   } catch (error) {
-    const replicas = context.nodes.members.filter(({ primaryId }) => primaryId === nodeId)
-    return successor(
-      nodeId,
-      replicas.map((replica) => replica.nodeId),
-      { ...context, takeoverMs },
-      error,
-    )
+    await withTimeout(observeLateReplicas(context.nodes), GOSSIP_MS)
+    return successor(nodeId, context.nodes.replicaIdsOf(nodeId), { ...context, takeoverMs }, error)
   }
 }
 
@@ -85,7 +83,7 @@ async function successorOfSource(
   { nodes }: Nodes,
 ): Promise<string | undefined> {
   const wanted = new Set(slotsOf(ranges))
-  const replicaIds = nodes.members.filter(({ primaryId }) => primaryId === sourceId).map(({ nodeId }) => nodeId)
+  const replicaIds = nodes.replicaIdsOf(sourceId)
   const { lines } = await (await nodes.get(targetId)).view()
   return lines.find(
     ({ nodeId, slotRanges }) =>

@@ -92,7 +92,7 @@ export async function runOperation(plan: OperationPlan, request: RunRequest): Pr
       async (checked) => {
         const journal = Journal.create(request.journalFolder, operationId, plan, settings, request)
         request.onEvent({ kind: 'journal', operationId, path: journal.path })
-        await closing(journal, () => new Executor(plan.steps, journal, checked).run())
+        await closing(journal, context, () => new Executor(plan.steps, journal, checked).run())
       },
     )
     await renewIds(plan, context)
@@ -156,7 +156,7 @@ export async function resumeOperation(operationId: string, request: RunRequest):
             (await noting(folder, operationId, () => lossInMovedSlots(past, checked))) ?? checked.moveRefusal
           const { journal } = Journal.reopen(folder, operationId)
           journal.append({ record: 'resumed', pid: process.pid, at: new Date().toISOString() })
-          await closing(journal, () =>
+          await closing(journal, context, () =>
             new Executor(
               header.plan.steps,
               journal,
@@ -202,6 +202,7 @@ export async function rollBackOperation(operationId: string, request: RunRequest
           journal.append({ record: 'rolling-back', pid: process.pid, at: new Date().toISOString() })
           await closing(
             journal,
+            context,
             () => new Executor(header.plan.steps, journal, checked, state).rollBack(),
             isOfMoves(header.plan),
           )
@@ -231,7 +232,7 @@ export async function dropCopiesOf(
       if (event.kind === 'warning') keepDoubt({ folder, operationId }, event.text)
       context.onEvent(event)
     }
-    await closing(journal, async () => {
+    await closing(journal, context, async () => {
       splits = await new Executor(header.plan.steps, journal, { ...context, onEvent }, state).dropCopies(steps)
     })
   })
@@ -329,12 +330,19 @@ function unfinished(operationId: string, folder: string): JournalState {
   return state
 }
 
-async function closing(journal: Journal, act: () => Promise<void>, canResume = true): Promise<void> {
+async function closing(
+  journal: Journal,
+  { nodes }: OperationContext,
+  act: () => Promise<void>,
+  canResume = true,
+): Promise<void> {
   try {
+    nodes.tellLateReplicas((node) => journal.append({ record: 'replica', node }))
     await act()
   } catch (error) {
     throw withAdvice(error, journal, canResume)
   } finally {
+    nodes.tellLateReplicas()
     journal.close()
   }
 }
@@ -380,7 +388,7 @@ async function withCluster(
       electableIds: plan.electableIds,
       asideFolder: join(folderOfJournal(request, operationId), 'aside', operationId),
     }
-    await addLateReplicas(plan.steps, context)
+    await addLateReplicas(plan.steps, nodes)
     // Nodes that have lost each other cannot agree on an epoch before they meet.
     if (plan.steps[0]?.do !== 'rejoin') await settleEpochs(context)
     await act(context).finally(() => allowIfSynced(context).then(() => settle(context)))

@@ -38,7 +38,7 @@ export const tribZh: Translations['trib'] = {
   plainServer: '一个未启用集群模式的服务器',
   logNotWritable: (reason) => `无法写入此操作的日志：${reason}`,
   foreignSuccessor: (node, successor) =>
-    `${node} 已被 ${successor} 接替，而制定迁移计划时后者还不是它的副本，因此无法验证键。请先故障转移回 ${node}。`,
+    `${node} 已被 ${successor} 接替，而制定迁移计划时后者还不是它的副本，因此无法验证键。如果有未关闭的槽，请先修复，让客户端能访问所有键；然后故障转移回 ${node}，再继续。`,
   noSuccessorYet: (node) => `${node} 没有响应，也还没有副本接替它。`,
   beingRolledBack: (operationId) => `操作 ${operationId} 正在回滚。`,
   alreadyEnded: (operationId, isDone) => `操作 ${operationId} 已结束：它已${isDone ? '执行完毕' : '回滚'}。`,

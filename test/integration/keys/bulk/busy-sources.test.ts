@@ -185,7 +185,8 @@ describe.skipIf(isKindMissing('valkey-9', WHAT))('in a cluster', () => {
         !/cluster_my_epoch:1\r/.test(await nodes[0]!.text('cluster', 'info')),
     )
     await lab.ended(jobId)
-    expect(Number(/cmdstat_scan:calls=(\d+)/.exec(await nodes[1]!.text('info', 'commandstats'))![1])).toBe(2)
+    // Two scans, each of a sample and one page.
+    expect(Number(/cmdstat_scan:calls=(\d+)/.exec(await nodes[1]!.text('info', 'commandstats'))![1])).toBe(4)
   })
 
   it('an export is incomplete if it has read a primary that it had not seen at its start', async () => {

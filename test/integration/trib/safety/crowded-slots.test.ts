@@ -1,7 +1,10 @@
+import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { keySizes } from '../../../../src-main/trib/mover/key-sizes.ts'
 import { keysInSlots } from '../../../../src-main/trib/slot-keys.ts'
 import { TribNode } from '../../../../src-main/trib/trib-node.ts'
 import { tagOfSlot } from '../../../tools/support/people-data/slot-tags.ts'
+import { slotscope } from '../../../tools/support/program.ts'
 import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { variants } from '../../../tools/support/tier.ts'
@@ -25,12 +28,12 @@ async function populate(node: TestNode, slots: readonly number[], keyCount: numb
 }
 
 /** A node evicts only at a command, so a client keeps sending some. */
-async function leaveRoom(node: TestNode, freeBytes: number): Promise<void> {
-  await node.call('config', 'set', 'maxmemory-policy', 'allkeys-lru')
+async function leaveRoom(node: TestNode, freeBytes: number, policy = 'allkeys-lru'): Promise<void> {
+  await node.call('config', 'set', 'maxmemory-policy', policy)
   await node.call('config', 'set', 'maxmemory', (await numberAt(node, 'used_memory')) + freeBytes)
   let isOver = false
   const asking = (async () => {
-    while (!isOver) await node.call('ping')
+    while (!isOver) await node.call(...(policy === 'noeviction' ? ['set', `{${tagOfSlot(0)}}`, 1] : ['ping']))
   })()
   onTestFinished(() => ((isOver = true), asking))
 }
@@ -83,4 +86,46 @@ itOnRedis('without SCAN, only a node that evicts nothing lists a large slot', as
   expect((await keysInSlots(node, [1], [200_000]))[0]).toHaveLength(101_000)
   await leaveRoom(source, 1_500_000)
   await expect(keysInSlots(node, [1], [200_000])).rejects.toThrow(/SCAN.*NOPERM/)
+})
+
+itOnRedis.each([
+  ['may close connections', (source) => source.call('config', 'set', 'client-output-buffer-limit', 'normal 1mb 0 0')],
+  ['may refuse writes', (source) => leaveRoom(source, 1_500_000, 'noeviction')],
+  [
+    'does not tell its room',
+    async (source) => {
+      await leaveRoom(source, 1_500_000)
+      await source.call('acl', 'setuser', 'default', '-info', '-config')
+    },
+  ],
+])('a node that %s lists few names at a time', async (_, limit) => {
+  const { source } = await threePrimaries('redis-server')
+  await populate(source, [1], 20_000, 1000)
+  await limit(source)
+  const node = await TribNode.connect({ host: '127.0.0.1', port: source.port }, {})
+  onTestFinished(() => node.close())
+  expect((await keysInSlots(node, [1], [20_000]))[0]).toHaveLength(20_000)
+  expect(await source.call('cluster', 'countkeysinslot', 1)).toBe(20_000)
+})
+
+itOn(['redis-server', 'valkey-8'], 'a backup and a comparison of long names evict nothing: %s', async (kind) => {
+  const { cluster, source } = await threePrimaries(kind)
+  await populate(source, [1], 3000, 2000)
+  await leaveRoom(source, 1_500_000)
+  const folder = join(cluster.journalFolder, 'backup')
+  expectSuccess(await cluster.trib('backup', cluster.address(0), folder))
+  expectSuccess(
+    await slotscope(['compare', cluster.address(0), folder], { env: { XDG_DATA_HOME: cluster.journalFolder } }),
+  )
+  expect(await numberAt(source, 'evicted_keys')).toBe(0)
+})
+
+itOn(['redis-server', 'valkey-8', 'valkey-9'], 'the size of a key includes its name once: %s', async (kind) => {
+  const { source } = await threePrimaries(kind)
+  const names = [50, 150, 200].map((nameBytes) => '{b}'.padEnd(nameBytes, 'n'))
+  for (const name of names) await source.call('set', name, 'value')
+  const node = await TribNode.connect({ host: '127.0.0.1', port: source.port }, {})
+  onTestFinished(() => node.close())
+  const rests = (await keySizes(node, names)).map((size, i) => size - names[i].length)
+  expect(rests.filter((restBytes) => restBytes < 5 || restBytes > 130)).toEqual([])
 })

@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process'
+import { setTimeout as delay } from 'node:timers/promises'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { clusterClient } from '../../../tools/support/cluster-client.ts'
 import { tagOfSlot } from '../../../tools/support/people-data/slot-tags.ts'
@@ -8,7 +9,16 @@ import { startRelay } from '../../../tools/support/tcp-relay.ts'
 import { until } from '../../../tools/support/until.ts'
 import { TribCluster } from '../trib-cluster.ts'
 import { sizesOf } from './filled-cluster.ts'
-import { expectSuccess, fillSlots, openSlots, replicaOf, slotRun, startMove, unfinished } from './move-lab.ts'
+import {
+  expectSuccess,
+  fillSlots,
+  joinAsReplica,
+  openSlots,
+  replicaOf,
+  slotRun,
+  startMove,
+  unfinished,
+} from './move-lab.ts'
 
 const SLOTS = slotRun(0, 30)
 const KEYS_A_SLOT = 400
@@ -147,5 +157,33 @@ describe.skipIf(isKindMissing('redis-8.8', 'failovers during a move'))('while a 
     const { cluster, move } = await begin()
     await takeOver(await replicaOf(cluster, 1))
     expect(await move.ended).toMatchObject({ code: 1, stdout: expect.stringContaining('clients may not find keys') })
+  })
+})
+
+describe.skipIf(isKindMissing('redis-server', 'late replicas'))('a replica that has joined during a move', () => {
+  it.each([
+    ['source', 'resume'],
+    ['source', 'rollback'],
+    ['target', 'resume'],
+  ])('can take over from a %s that crashes, and a %s goes on with it', async (end, verb) => {
+    const cluster = await TribCluster.start('redis-server', { primaries: 3, spare: 1 })
+    onTestFinished(() => cluster.stop())
+    const [source, target, other, successor] = cluster.nodes
+    await fillSlots(source, [0], 6000)
+    const move = await startMove(cluster, '0', '--throttle', '250', '--pipeline', '10')
+    await until('keys arrive', async () => (await sizesOf(target))[0] > 0)
+    const [lost, kept] = end === 'source' ? [source, target] : [target, source]
+    await joinAsReplica(cluster, 3, cluster.nodes.indexOf(lost))
+    // Held, so that no key is on its way to the replica in the crash.
+    move.child.kill('SIGSTOP')
+    await until('the replica has all keys', async () => new Set(await sizesOf(lost, successor)).size === 1)
+    await delay(200)
+    await lost.crash().finally(() => move.child.kill('SIGCONT'))
+    expect((await move.ended).code).toBe(1)
+    await untilClusterOk([successor, kept, other])
+
+    expectSuccess(await cluster.trib(verb, await unfinished(cluster), '--throttle', '100000000'))
+    const ends = end === 'source' ? [successor, target] : [source, successor]
+    expect([await sizesOf(...ends), await openSlots(ends)]).toEqual([verb === 'resume' ? [0, 6000] : [6000, 0], []])
   })
 })

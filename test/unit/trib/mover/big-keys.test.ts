@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { serverFacts } from '../../../../src-main/client/server-facts.ts'
 import { BigKeyWatch, bigKeySentence } from '../../../../src-main/trib/mover/big-keys.ts'
 import { keySizes } from '../../../../src-main/trib/mover/key-sizes.ts'
 import { tagOfSlot } from '../../../tools/support/people-data/slot-tags.ts'
@@ -88,6 +89,7 @@ it('sizes are asked for 500 keys at a time, so that clients get their turn', asy
   const cluster = ModelCluster.start([1])
   const node = await cluster.node(cluster.source)
   const writes: unknown[] = []
+  await serverFacts(node)
   node.tellSent((_, commands) => writes.push(commands))
   await keySizes(
     node,

@@ -70,7 +70,7 @@ describe('what a move will mean', () => {
     ],
     [
       'Valkey 8',
-      'redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:8.1.0\r\n',
+      'redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:8.0.0\r\n',
       [null, null],
       'migrated',
       'migrated',
