@@ -138,6 +138,9 @@ export class ReplicaWatch {
         if (await this.isNewReplica(line, myself, listed)) this.knownIds.add(line.nodeId)
       }),
     )
+    // A source isn't asked while a large slot is emptied, so the pool learns of its replicas from the target. Nothing waits for them.
+    const elsewhere = others.filter(({ role }) => role === 'replica')
+    await withTimeout(Promise.all(elsewhere.map((line) => this.nodes.observe(line, this.primary.address))), 0)
     return { lines, info, listed }
   }
 

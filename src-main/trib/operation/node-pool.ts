@@ -11,11 +11,15 @@ import { asRefusal, TribNode, type SentListener } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
 import { tribMessages } from '../messages/trib.ts'
 
+/** A new node that doesn't answer is asked again after this time. */
+const RETRY_MS = 10_000
+
 /** The nodes of an operation by id. Connects when a node is first needed, and again after the connection was lost, also at another address. */
 export class NodePool {
   private readonly planned: Map<string, PlannedNode>
   private readonly observedIds = new Set<string>()
   private readonly lateReplicas = new Map<string, PlannedNode>()
+  private readonly attempts = new Map<string, { readonly isReached: Promise<boolean>; retryAtMs: number }>()
   private readonly open = new ConnectionPool<TribNode>()
   private readonly access: NodeAccess
   private readonly seeds: readonly NodeAddress[]
@@ -49,6 +53,17 @@ export class NodePool {
     const { nodeId } = line
     // One that was no replica yet may be one now.
     if (this.planned.has(nodeId) && (!this.observedIds.has(nodeId) || this.lateReplicas.has(nodeId))) return true
+    const earlier = this.attempts.get(nodeId)
+    if (earlier !== undefined && performance.now() < earlier.retryAtMs) return earlier.isReached
+    const attempt = { isReached: this.askNewcomer(line, from), retryAtMs: Infinity }
+    this.attempts.set(nodeId, attempt)
+    const isReached = await attempt.isReached
+    attempt.retryAtMs = performance.now() + (isReached ? 0 : RETRY_MS)
+    return isReached
+  }
+
+  private async askNewcomer(line: ClusterNodeLine, from: NodeAddress): Promise<boolean> {
+    const { nodeId } = line
     const found = await loadOther(line, from, this.access)
     if (!('node' in found)) return false
     found.node.close()

@@ -20,6 +20,7 @@ import { rangesOf, slotsOf, rangesText } from '../../shared/slots.ts'
 import { stepMessages } from '../messages/step.ts'
 import { tribMessages } from '../messages/trib.ts'
 import type { MoveSlotsStep } from '../plan/step.ts'
+import { checkRoom } from '../preflight/move-room.ts'
 import { TribRefusal, type TribRefusalCode } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { becomePrimaryAgain, doubtSharedShardId } from './become-primary.ts'
@@ -170,11 +171,19 @@ async function moveOn(started: readonly number[], ends: Ends, context: StepConte
   if (slots.length === 0) return
   await waitUntilReady(ends, context)
   try {
+    await refuseWithoutRoomForRest(slots, ends, context)
     await (await SlotMover.prepare({ ...ends, slots }, context)).run()
   } catch (error) {
     if (!(error instanceof TribRefusal) || !CANNOT_MOVE_ON.includes(error.code)) throw error
     await turnRound((await statesOf(slots, ends, context)).open, ends, context)
   }
+}
+
+/** The keys come straight back, so the target must neither evict nor fill up for them, whatever the move was allowed. */
+async function refuseWithoutRoomForRest(slots: readonly number[], ends: Ends, context: StepContext): Promise<void> {
+  const [source, target] = (await context.nodes.all([ends.sourceId, ends.targetId])) as [TribNode, TribNode]
+  const settings = { ...context.settings, allowsEviction: false }
+  await checkRoom(target, [{ source, target, targetReplicas: [], slots }], settings, context.signal)
 }
 
 /**

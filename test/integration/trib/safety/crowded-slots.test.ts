@@ -8,10 +8,11 @@ import { slotscope } from '../../../tools/support/program.ts'
 import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { variants } from '../../../tools/support/tier.ts'
+import { until } from '../../../tools/support/until.ts'
 import { itOn } from '../on-kinds.ts'
 import type { TribCluster } from '../trib-cluster.ts'
 import { sizesOf, threePrimaries } from './filled-cluster.ts'
-import { expectSuccess, openSlots, slotRun } from './move-lab.ts'
+import { expectSuccess, openSlots, slotRun, startMove, unfinished } from './move-lab.ts'
 
 const KINDS = variants(['redis-6.2', 'redis-server', 'redis-8.8', 'valkey-9'], 'redis-server', 'valkey-9')
 const itOnRedis = it.skipIf(isKindMissing('redis-server', 'slots with many keys'))
@@ -129,3 +130,18 @@ itOn(['redis-server', 'valkey-8', 'valkey-9'], 'the size of a key includes its n
   const rests = (await keySizes(node, names)).map((size, i) => size - names[i].length)
   expect(rests.filter((restBytes) => restBytes < 5 || restBytes > 130)).toEqual([])
 })
+
+itOnRedis(
+  'a rollback evicts nothing at a target that lacks room for the rest of a slot, although the move might',
+  async () => {
+    const { cluster, source, target } = await threePrimaries('redis-server')
+    await populate(source, [1], 8000, 1000)
+    await leaveRoom(target, 4_000_000)
+    const move = await startMove(cluster, '1', '--throttle', '100', '--pipeline', '10', '--allow-eviction')
+    await until('keys arrive', async () => (await sizesOf(target))[0] > 0)
+    move.child.kill('SIGKILL')
+    await move.ended
+    expectSuccess(await cluster.trib('rollback', await unfinished(cluster), '--throttle', '1000000'))
+    expect([await numberAt(target, 'evicted_keys'), await sizesOf(source, target)]).toEqual([0, [8000, 0]])
+  },
+)

@@ -162,10 +162,11 @@ describe.skipIf(isKindMissing('redis-8.8', 'failovers during a move'))('while a 
 
 describe.skipIf(isKindMissing('redis-server', 'late replicas'))('a replica that has joined during a move', () => {
   it.each([
-    ['source', 'resume'],
-    ['source', 'rollback'],
-    ['target', 'resume'],
-  ])('can take over from a %s that crashes, and a %s goes on with it', async (end, verb) => {
+    ['source', 'crashes', 'resume'],
+    ['source', 'crashes', 'rollback'],
+    ['source', 'fails over', 'resume'],
+    ['target', 'crashes', 'resume'],
+  ])('can take over from a %s that %s, and a %s goes on with it', async (end, how, verb) => {
     const cluster = await TribCluster.start('redis-server', { primaries: 3, spare: 1 })
     onTestFinished(() => cluster.stop())
     const [source, target, other, successor] = cluster.nodes
@@ -174,11 +175,15 @@ describe.skipIf(isKindMissing('redis-server', 'late replicas'))('a replica that 
     await until('keys arrive', async () => (await sizesOf(target))[0] > 0)
     const [lost, kept] = end === 'source' ? [source, target] : [target, source]
     await joinAsReplica(cluster, 3, cluster.nodes.indexOf(lost))
+    const [arrivedCount] = await sizesOf(target)
+    await until('trib has asked the target since', async () => (await sizesOf(target))[0] > arrivedCount + 400)
     // Held, so that no key is on its way to the replica in the crash.
     move.child.kill('SIGSTOP')
     await until('the replica has all keys', async () => new Set(await sizesOf(lost, successor)).size === 1)
     await delay(200)
-    await lost.crash().finally(() => move.child.kill('SIGCONT'))
+    await (how === 'crashes' ? lost.crash() : successor.call('cluster', 'failover')).finally(() =>
+      move.child.kill('SIGCONT'),
+    )
     expect((await move.ended).code).toBe(1)
     await untilClusterOk([successor, kept, other])
 
