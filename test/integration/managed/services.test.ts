@@ -367,8 +367,12 @@ describe.skipIf(isMissing('redis-server', 'stand-ins for managed services'))('ma
 
   it('does not call a scan complete during which a proxy got another shard', async () => {
     await using(SERVICES.alibaba, async (standIn, connectionId) => {
-      standIn.intercept = ([name]) =>
-        name === 'INFO' && standIn.received.includes('ISCAN') ? { type: 'bulk', bytes: 'nodecount:4\r\n' } : undefined
+      let hasBegun = false
+      standIn.intercept = ([name, ...rest]) => {
+        // A smaller COUNT is that of the sample before the scan.
+        hasBegun ||= name === 'ISCAN' && rest.at(-1) === '1000'
+        return name === 'INFO' && hasBegun ? { type: 'bulk', bytes: 'nodecount:4\r\n' } : undefined
+      }
       expect(await search(connectionId)).toMatchObject({
         isComplete: false,
         shards: [{ failure: expect.stringContaining('changed') }],
