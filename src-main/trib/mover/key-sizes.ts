@@ -15,7 +15,7 @@ const BYTES_AT_ONCE = 8_000_000
 const STRING_OVERHEAD_BYTES = 48
 /** A string that takes no more, with its name and its header, is one allocation. */
 const EMBEDDED_BYTES = 64
-const EMBEDDED_NAME_BYTES = 40
+const HEADER_BYTES = 16
 
 /**
  * Sizes of the keys by MEMORY USAGE, in their order. By default a server judges by five elements, and may miss most of a key. So that estimate
@@ -52,7 +52,8 @@ export async function keySizes(node: TribNode, keys: readonly Bytes[]): Promise<
 function withNames(sizes: readonly number[], keys: readonly Bytes[]): number[] {
   return sizes.map((size, i) => {
     const nameBytes = keys[i]!.length
-    return size === 0 || (size <= EMBEDDED_BYTES && nameBytes <= EMBEDDED_NAME_BYTES) ? size : size + nameBytes
+    const mayIncludeName = size <= EMBEDDED_BYTES && size >= HEADER_BYTES + nameBytes
+    return size === 0 || mayIncludeName ? size : size + nameBytes
   })
 }
 

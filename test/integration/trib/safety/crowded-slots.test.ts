@@ -123,8 +123,8 @@ itOn(['redis-server', 'valkey-8'], 'a backup and a comparison of long names evic
 
 itOn(['redis-server', 'valkey-8', 'valkey-9'], 'the size of a key includes its name once: %s', async (kind) => {
   const { source } = await threePrimaries(kind)
-  const names = [50, 150, 200].map((nameBytes) => '{b}'.padEnd(nameBytes, 'n'))
-  for (const name of names) await source.call('set', name, 'value')
+  const names = [10, 40, 50, 150, 200].map((nameBytes) => '{b}'.padEnd(nameBytes, 'n'))
+  for (const name of names) await source.call('set', name, 'ten bytes!')
   const node = await TribNode.connect({ host: '127.0.0.1', port: source.port }, {})
   onTestFinished(() => node.close())
   const rests = (await keySizes(node, names)).map((size, i) => size - names[i].length)

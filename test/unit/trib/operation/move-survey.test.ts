@@ -70,7 +70,7 @@ describe('what a move will mean', () => {
     ],
     [
       'Valkey 8',
-      'redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:8.0.0\r\n',
+      'redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:8.1.0\r\n',
       [null, null],
       'migrated',
       'migrated',
@@ -85,9 +85,11 @@ describe('what a move will mean', () => {
   ] as const)('is as long as %s takes', async (_, server, commands, keyPace, pace) => {
     Object.assign(paper.replies, { 'INFO server': server, 'COMMAND INFO': commands })
     paper.keys.set(1, 5000)
+    // Valkey 8.1 leaves out the names, which have 3.9 bytes on average here.
+    const sizeBytes = server.includes('valkey_version:8.1') ? 519_500 : 500_000
     expect(await survey(1)).toMatchObject({
       keyPace,
-      estimatedMs: moveMs({ slotCount: 1, keyCount: 5000, sizeBytes: 500_000 }, pace),
+      estimatedMs: moveMs({ slotCount: 1, keyCount: 5000, sizeBytes }, pace),
     })
   })
 
